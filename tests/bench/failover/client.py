@@ -1,4 +1,4 @@
-"""A client that asks each millisecond, and what the kernels of the machines report of an address meanwhile."""
+"""A client that sends a request every millisecond, and records the address changes that the machines' kernels report."""
 
 import os
 import select
@@ -19,7 +19,7 @@ def checksum(octets):
 
 
 class Client:
-    """Asks an address by ICMP echo, or the service behind it by datagrams, and notes when answers came."""
+    """Probes an address by ICMP echo, or the service behind it by UDP, and records when replies arrive."""
 
     def __init__(self, lan, address, service):
         self.address = address
@@ -40,7 +40,7 @@ class Client:
         self.taken_ns, self.lost_ns = {}, {}
 
     def until(self, done, limit_s):
-        """Goes on until a condition holds; whether it did within the time."""
+        """Keeps probing until a condition holds; returns whether it did before the timeout."""
         end_ns = time.monotonic_ns() + int(limit_s * 1e9)
         while not done():
             now = time.monotonic_ns()
@@ -65,12 +65,12 @@ class Client:
         self.until(lambda: False, seconds)
 
     def answered(self, count=1):
-        """A condition: so many answers more than now."""
+        """Returns a condition that holds after the given number of further replies."""
         goal = len(self.replies) + count
         return lambda: len(self.replies) >= goal
 
     def longest_gap_ms(self, from_ns):
-        """The longest time without an answer since then; to now, if answers have stopped."""
+        """Returns the longest gap between replies since the given time, or up to now if replies have stopped."""
         seen = [each for each in self.replies if each >= from_ns]
         before = [each for each in self.replies if each < from_ns][-1:]
         moments = before + seen + [time.monotonic_ns()]
@@ -92,7 +92,7 @@ class Client:
                 rest = struct.pack("!HH", self.identity, self.sequence & 0xFFFF)
                 self.socket.sendto(struct.pack("!BBH", 8, 0, checksum(b"\x08\x00\x00\x00" + rest)) + rest, (self.address, 0))
         except OSError:
-            pass  # unreachable just now: no answer, which is what is measured
+            pass  # currently unreachable; the missing reply is what is measured
 
     def close(self):
         self.socket.close()
@@ -104,9 +104,9 @@ def drain(events):
 
 
 def names(octets, wanted):
-    """Whether a report of the kernel is of this address, and then its kind."""
+    """Returns the type of a kernel notification if it concerns this address."""
     size, kind = struct.unpack_from("=IH", octets)
-    attribute = 16 + 8  # behind struct nlmsghdr and struct ifaddrmsg
+    attribute = 16 + 8  # after struct nlmsghdr and struct ifaddrmsg
     while kind in (RTM_NEWADDR, RTM_DELADDR) and attribute + 4 <= size:
         length, name = struct.unpack_from("=HH", octets, attribute)
         if name == IFA_LOCAL and octets[attribute + 4 : attribute + length] == wanted:

@@ -1,4 +1,4 @@
-"""Measures failures of clusters by turns: failover.py FOLDER TAG WAY:TIMES... -- PEER...; see run."""
+"""Measures failovers, alternating between clusters: failover.py DIRECTORY TAG WAY:TIMES... -- PEER...; see run."""
 
 import signal
 import statistics
@@ -14,12 +14,12 @@ MACHINES = 3
 SETTLE_S = 2
 MONITOR_S = 10
 TAKEOVER_LIMIT_S = 60
-OLD_OWNER_LIMIT_S = 30  # after the death of the daemons an old owner may stay for ever
+OLD_OWNER_LIMIT_S = 30  # after the daemons die, the old owner may keep the address indefinitely
 LEAD_S, TAIL_S = 0.3, 0.5
 
 
 class Event:
-    """One failure of one cluster, while a client watches."""
+    """One failure of one cluster, observed by a client."""
 
     def __init__(self, cluster, way):
         self.cluster = cluster
@@ -38,7 +38,7 @@ class Event:
         self.client.close()
 
     def _answers_again(self):
-        self.client.run(0.01)  # what was under way
+        self.client.run(0.01)  # drain replies in flight
         if not self.client.until(self.client.answered(), TAKEOVER_LIMIT_S):
             raise RuntimeError("nobody took over")
 
@@ -73,7 +73,7 @@ class Event:
         self.client.until(lambda: mover.poll() is not None, TAKEOVER_LIMIT_S)
 
     def repair(self, way):
-        """Brings the cluster back to all its machines."""
+        """Restores all machines of the cluster."""
         if way in ("power", "daemons"):
             self.cluster.reboot(self.holder)
         elif way == "link":
@@ -83,7 +83,7 @@ class Event:
         self.cluster.wait_settled()
 
     def figures(self, way):
-        """Milliseconds of: the outage; taken elsewhere; gone from the old machine; on two machines at once."""
+        """Returns, in ms: the outage, the time to takeover, the time to release, and the time on two machines."""
         taken = min((self.client.taken_ns[each.name] for each in self.others if each.name in self.client.taken_ns), default=None)
         lost = self.client.lost_ns.get(self.holder.name)
         after = [None if each is None else (each - self.start_ns) / 1e6 for each in (taken, lost)]
@@ -101,7 +101,7 @@ def rounds(clusters, way, times, raw):
     figures = {name: [] for name in clusters}
     for turn in range(times):
         for name, cluster in clusters.items():
-            # Spread evenly over the time between two monitors, which nothing else here is periodic with.
+            # Spread failures evenly over the monitor interval; nothing else here has the same period.
             time.sleep(SETTLE_S + (turn + 0.5) / times * (MONITOR_S if way == "crash" else 1))
             event = Event(cluster, way)
             row = event.figures(way)
@@ -130,7 +130,7 @@ def report(way, figures):
 
 
 def main():
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))  # and removes what it made
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("ended"))  # exit normally, so that cleanup runs
     folder, tag, *rest = sys.argv[1:]
     separator = rest.index("--")
     plans, names = rest[:separator], rest[separator + 1 :]

@@ -1,4 +1,4 @@
-"""Machines made of namespaces: a LAN with a client and three machines that boot and die. Root's, for Linux."""
+"""Machines simulated with namespaces: a LAN with a client and three machines that boot and fail. Requires root on Linux."""
 
 import ctypes
 import fcntl
@@ -14,7 +14,7 @@ HERE = Path(__file__).resolve().parent
 CLONE_NEWNET = 0x40000000
 SIOCGIFFLAGS, SIOCSIFFLAGS, IFF_UP = 0x8913, 0x8914, 1
 RTMGRP_IPV4_IFADDR = 0x10
-PATIENCE_S = 120  # only what failed takes so long
+PATIENCE_S = 120  # only reached after a failure
 
 
 def command(*words):
@@ -22,7 +22,7 @@ def command(*words):
 
 
 def wait_for(what, holds):
-    """Asks until something holds."""
+    """Polls until a condition holds."""
     end = time.monotonic() + PATIENCE_S
     while not holds():
         if time.monotonic() > end:
@@ -31,7 +31,7 @@ def wait_for(what, holds):
 
 
 def socket_in(namespace, *kind):
-    """A socket that belongs to a network namespace; the calling process stays where it is."""
+    """Creates a socket in a network namespace, without moving the calling process."""
     libc = ctypes.CDLL(None, use_errno=True)
     with open("/proc/self/ns/net") as home, open(f"/run/netns/{namespace}") as there:
         for step in (there, None, home):
@@ -69,7 +69,7 @@ class Lan:
         command("ip", "-n", namespace, "link", "set", "eth0", "up")
 
     def port(self, name, up):
-        """Plugs a cable in or out."""
+        """Connects or disconnects a cable."""
         flags = struct.unpack("16sH14x", fcntl.ioctl(self.ports, SIOCGIFFLAGS, struct.pack("16sH14x", name.encode(), 0)))[1]
         wanted = flags | IFF_UP if up else flags & ~IFF_UP
         fcntl.ioctl(self.ports, SIOCSIFFLAGS, struct.pack("16sH14x", name.encode(), wanted))
@@ -82,7 +82,7 @@ class Lan:
 
 
 class Machine:
-    """One machine: its processes have a process namespace of their own, so that they die together."""
+    """One machine. Its processes share a PID namespace, so that they die together."""
 
     def __init__(self, lan, namespace, number, folder):
         self.lan, self.namespace = lan, namespace
@@ -96,7 +96,7 @@ class Machine:
         self.holder = None
 
     def boot(self):
-        """Starts it, without the addresses it had beside its own."""
+        """Boots the machine, with no addresses other than its own."""
         command("ip", "-n", self.namespace, "address", "flush", "dev", "eth0", "scope", "global")
         command("ip", "-n", self.namespace, "address", "add", f"{self.address}/24", "dev", "eth0")
         words = ["ip", "netns", "exec", self.namespace, "unshare", "--mount", "--uts", "--ipc", "--pid", "--fork"]
@@ -109,12 +109,12 @@ class Machine:
         self.lan.port(self.name, up=True)
 
     def power_off(self):
-        """As by a power cut: nothing is sent any more, then kill -9 of all processes."""
+        """Simulates a power cut: disconnects the machine, then kills all its processes with kill -9."""
         self.lan.port(self.name, up=False)
         os.kill(self.init, signal.SIGKILL)
 
     def die(self):
-        """Ends all that runs on it, if anything does."""
+        """Kills all processes of the machine, if there are any."""
         if self.holder is not None:
             self.holder.kill()
             self.holder.wait()
@@ -124,12 +124,12 @@ class Machine:
         return ["nsenter", "--target", str(self.init), "--net", "--mount", "--uts", "--ipc", "--pid", "--", *words]
 
     def start(self, log, *words, **more):
-        """Starts a program that stays."""
+        """Starts a long-running program."""
         with open(self.disk / log, "a") as output:
             return subprocess.Popen(self.inside(*words), stdin=subprocess.DEVNULL, stdout=output, stderr=output, **more)
 
     def ask(self, *words, **more):
-        """Runs a program to its end: its exit status and what it printed."""
+        """Runs a program to completion; returns its exit status and output."""
         done = subprocess.run(self.inside(*words), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, check=False, **more)
         return done.returncode, done.stdout
@@ -142,7 +142,7 @@ class Machine:
         return printed
 
     def processes(self):
-        """What runs on it: ids as this machine's kernel counts them, and command lines."""
+        """Returns the machine's processes: their host PIDs and command lines."""
         where = os.stat(f"/proc/{self.init}/ns/pid").st_ino
         found = []
         for folder in Path("/proc").iterdir():
@@ -151,7 +151,7 @@ class Machine:
                     words = (folder / "cmdline").read_bytes().split(b"\0")
                     found.append((int(folder.name), [word.decode() for word in words]))
             except (FileNotFoundError, ProcessLookupError, PermissionError):
-                pass  # it has just ended
+                pass  # the process has just exited
         return found
 
     def holds(self, address):

@@ -1,4 +1,4 @@
-"""The clusters that are compared, each on machines of its own, set up with the same words of the pcs grammar."""
+"""The clusters under comparison, each on its own machines and configured with the same pcs commands."""
 
 import os
 import re
@@ -15,7 +15,7 @@ VIP = [f"ip={ADDRESS}", "cidr_netmask=24", *MONITOR]
 
 
 class Cluster:
-    """What both have: one address, and behind it, in one group, a process."""
+    """Common setup of both clusters: an address and a process in one resource group."""
 
     def __init__(self, lan):
         self.lan = lan
@@ -40,14 +40,14 @@ class Cluster:
         ]
 
     def holder(self):
-        """The machine that has the address."""
+        """Returns the machine that holds the address."""
         holders = [each for each in self.lan.machines if each.holds(ADDRESS)]
         if len(holders) != 1:
             raise RuntimeError(f"the address is on {[each.name for each in holders]}")
         return holders[0]
 
     def process(self, machine):
-        """The id of the process that the cluster looks after."""
+        """Returns the PID of the process that the cluster manages."""
         found = [pid for pid, words in machine.processes() if SERVICE in words]
         return found[0] if len(found) == 1 else None
 
@@ -60,14 +60,14 @@ class Cluster:
         wait_for("all nodes online, address and process on one of them", self.is_settled)
 
     def reboot(self, machine):
-        """Brings a machine back that has died."""
+        """Restarts a failed machine."""
         machine.die()
         machine.boot()
         self.start(machine)
 
 
 class Pacemaker(Cluster):
-    """Pacemaker on Corosync as Debian has them, without systemd."""
+    """Pacemaker and Corosync as packaged by Debian, without systemd."""
 
     daemons = ("corosync", "pacemaker")
 
@@ -122,7 +122,7 @@ class Pacemaker(Cluster):
 
 
 class Aplomb(Cluster):
-    """One daemon a machine."""
+    """Aplomb, with one daemon per machine."""
 
     program = str(HERE.parent.parent / "aplomb")
 
@@ -131,7 +131,7 @@ class Aplomb(Cluster):
         self.address_agent, self.process_agent = address, process
 
     def prepare(self):
-        subprocess.run([self.program, "--version"], check=True, stdout=subprocess.DEVNULL)  # the jar is built
+        subprocess.run([self.program, "--version"], check=True, stdout=subprocess.DEVNULL)  # builds the jar
 
     def start(self, machine):
         machine.start("daemon.log", self.program, "daemon", env=self._environment(machine))
@@ -184,7 +184,7 @@ def kill(pids):
         try:
             os.kill(pid, signal.SIGKILL)
         except ProcessLookupError:
-            pass  # it was the child of one before it and is gone already
+            pass  # already exited with its parent
 
 
 PEERS = {

@@ -1,9 +1,9 @@
-/* crowd PORT SECONDS: visitors of a site at 127.0.0.1, each asking for /small once a second and leaving after five answers
- * on average. Prints requests, errors, and p50, p99 and p99.9 in microseconds.
+/* crowd PORT SECONDS: simulates visitors of a site at 127.0.0.1. Each requests /small once per second and leaves after five
+ * responses on average. Prints requests, errors, and p50, p99 and p99.9 in microseconds.
  *
- * Unlike a saturating client it keeps its pace whatever the answers do, and counts from when a request was due, so a pause
- * meets all who come meanwhile. And its connections live for seconds, which is what a garbage collector likes least. In
- * the first seconds they come one by one, at the rate at which they will go; these are left out of the percentiles. */
+ * Unlike a saturating client, it keeps a fixed rate and measures latency from when a request was due, so a pause affects
+ * every request due during it. Its connections live for seconds, which is the worst case for a garbage collector. During
+ * the first seconds, visitors arrive at the rate at which they later leave; this ramp-up is excluded from the percentiles. */
 #define _GNU_SOURCE
 #include <err.h>
 #include <errno.h>
@@ -48,7 +48,7 @@ static void fail(struct visitor *visitor) {
   leave(visitor);
 }
 
-/* On loopback a connection is there when connect returns, unless the listener's queue is full: that is an error here. */
+/* On loopback, connect completes immediately unless the listener's queue is full, which counts as an error here. */
 static void arrive(struct visitor *visitor) {
   visitor->socket = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
   if (connect(visitor->socket, (struct sockaddr *)&site, sizeof site) && errno != EINPROGRESS) err(1, "connect");
@@ -68,7 +68,7 @@ static void ask(long number) {
   if (send(visitor->socket, request, strlen(request), MSG_NOSIGNAL) < 0) fail(visitor);
 }
 
-/* An answer is small enough to come in one piece. */
+/* A response is small enough to arrive in one read. */
 static void hear(struct visitor *visitor) {
   char answer[MESSAGE_BYTES];
   ssize_t length = read(visitor->socket, answer, sizeof answer);

@@ -1,7 +1,7 @@
-/* lean PORT ORIGIN_PORT CONNECTIONS SECONDS: clients and origin of the scenario `small` in one thread that does nothing
- * but send and receive. wrk and nginx fill a core at about the rate of the proxies, and wait for each other's time
- * slices on it; this leaves the proxy as the limit. Each client asks again when it has its answer. Prints requests,
- * errors, then p50, p99 and p99.9 in us. For small messages only: each must come in one piece, or it is an error. */
+/* lean PORT ORIGIN_PORT CONNECTIONS SECONDS: the clients and origin of the scenario `small`, in one thread that only sends
+ * and receives. wrk and nginx saturate their shared core at about the same rate as the proxies; this program makes the
+ * proxy the bottleneck. Each client sends its next request as soon as it has a response. Prints requests, errors, then
+ * p50, p99 and p99.9 in us. For small messages only: a message that does not arrive in one read counts as an error. */
 #include <err.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>

@@ -1,6 +1,6 @@
-/* relay PORT ORIGIN_PORT: the floor of the scenario `small`. It passes bytes between two sockets of 127.0.0.1 without
- * looking at them, with a proxy's four system calls a request. What a proxy costs beyond it is its own work, and where
- * the relay is no faster the limit is the load generator. For small messages only: a send that waits holds up all. */
+/* relay PORT ORIGIN_PORT: lower bound for the scenario `small`. Forwards bytes between two sockets on 127.0.0.1 without
+ * parsing them, with a proxy's four system calls per request. Any further cost of a proxy is its own work; if the relay is
+ * no faster, the load generator is the bottleneck. For small messages only: a blocked send stalls all connections. */
 #include <err.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -31,7 +31,7 @@ static void admit(int epoll, int listener, struct sockaddr_in origin) {
   watch(epoll, server, client);
 }
 
-/* All reads first, then all sends, as Aplomb does: a peer is woken once for many. */
+/* Performs all reads first and then all sends, as Aplomb does, so that a peer is woken once for many messages. */
 static void serve_round(int epoll, int listener, struct sockaddr_in origin) {
   static char messages[MAX_EVENTS][MESSAGE_BYTES];
   ssize_t lengths[MAX_EVENTS];

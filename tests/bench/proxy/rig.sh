@@ -1,4 +1,4 @@
-# What `run` and `profile` share: the origin, the proxies, the load of each scenario. Sourced by bash, with $here set.
+# Shared by `run` and `profile`: the origin, the proxies and the load of each scenario. Source it in bash with $here set.
 # Every proxy is pinned to one core with one thread; origin and load generator share the other.
 root=$(cd "$here/../../.." && pwd)
 : "${connections:=64}"
@@ -14,8 +14,8 @@ pids=()
 stop_all() { for pid in "${pids[@]}"; do kill "$pid" 2>/dev/null || true; done; wait 2>/dev/null || true; }
 trap stop_all EXIT
 
-# Origin: answers of three sizes and a check page, from memory. The small one has a file's fields and is no file: with
-# sendfile, origin and load generator fill their core before the proxy fills its own, and all proxies look alike.
+# The origin serves three response sizes and a check page from memory. The small one has a file's headers but is not a file:
+# with sendfile, the origin and load generator would saturate their core first, and all proxies would score the same.
 mkdir -p "$out/www" "$out/nginx"
 head -c 10240 /dev/zero | tr '\0' x > "$out/www/10k"
 head -c 1048576 /dev/zero | tr '\0' x > "$out/www/1m"
@@ -54,8 +54,8 @@ function done(summary, latency)
 end
 EOF
 
-# The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40, HTTP/2 to the origin 50; to the
-# origin of lean.c 60, and 70 in mode tcp; splicing in mode http 80.
+# HTTP port of each proxy. Offsets: TCP mode +10, statistics +20, TLS +30, splicing +40, HTTP/2 to the origin +50,
+# the lean.c origin +60 (in TCP mode +70), splicing in HTTP mode +80.
 declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084)
 configuration() { # PORT
   cat <<EOF
@@ -149,15 +149,15 @@ by_h2load() { # SECONDS URL; as many streams as wrk has connections
   taskset -c $load_core h2load -c $(((connections + 7) / 8)) -m 8 -D "$1" "$2" |
     awk '$1 == "requests:" { print $8, $10, 0, 0, 0 }'
 }
-# s_time prints an r for a resumed handshake and a star for a full one: the kind not asked for counts as an error. It runs
-# up to a second longer than it is told.
+# s_time prints r for a resumed handshake and * for a full one; the kind that was not requested counts as an error. It runs
+# up to a second longer than requested.
 by_s_time() { # SECONDS PORT -new|-reuse
   for _ in 1 2 3 4; do
     taskset -c $load_core openssl s_time -connect "127.0.0.1:$2" -www /small -time "$1" "$3" |
       awk '/^[r*]+$/ { print gsub(/r/, ""), length($0) }' &
   done | awk -v kind="$3" '{ resumed += $1; full += $2 } END { print resumed + full, kind == "-new" ? resumed : full, 0, 0, 0 }'
 }
-# Fifteen times as long as it is told: visits must have time to end, and the heap to fill.
+# Runs fifteen times as long as requested, so that visits have time to end and the heap to fill.
 by_crowd() { # SECONDS PORT
   [ -x "$out/crowd" ] || cc -O2 -o "$out/crowd" "$here/crowd.c"
   taskset -c $load_core "$out/crowd" "$2" $((15 * $1))
@@ -166,7 +166,7 @@ by_lean() { # SECONDS PORT
   [ -x "$out/lean" ] || cc -O2 -o "$out/lean" "$here/lean.c"
   taskset -c $load_core "$out/lean" "$2" 19078 "$connections" "$1"
 }
-load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in us (0 where the tool does not tell)
+load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in us (0 if the tool does not report them)
   local at=${port[$1]}
   case $2 in
     small | 10k | 1m) by_wrk "$3" "http://127.0.0.1:$at/$2" ;;
@@ -187,17 +187,17 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
     *) echo "bench: no scenario $2" >&2; exit 1 ;;
   esac
 }
-# In pieces like the rounds: the compiler has to see connections begin and end too, or it starts over in the first round.
+# Warms up in short runs like the rounds: the JIT compiler must see connections open and close, or it recompiles in round one.
 warm_up() { # NAME SCENARIO SECONDS
   local end=$((SECONDS + $3))
-  # A few thousand of them leave that path cold, and the compiler at work for minutes: so a crowd of them comes first.
+  # A few thousand connections leave that path cold and the compiler busy for minutes, so open many of them first.
   case $1:$2 in
     aplomb:small | aplomb:lean) load "$1" close $((($3 + 2) / 3)) > /dev/null ;;
     aplomb:tcp) by_wrk $((($3 + 2) / 3)) "http://127.0.0.1:$((port[$1] + 10))/small" -H 'Connection: close' > /dev/null ;;
   esac
   while [ $SECONDS -lt $end ]; do load "$1" "$2" $(($3 < 2 ? 1 : 2)) > /dev/null; done
 }
-ticks() { # all threads' CPU of a process and its children, in clock ticks
+ticks() { # CPU time of all threads of a process and its children, in clock ticks
   local total=0 p
   for p in $1 $(pgrep -P "$1" || true); do
     total=$((total + $(sed 's/.*) //' "/proc/$p/stat" | awk '{print $12 + $13}')))

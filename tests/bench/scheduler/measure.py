@@ -1,4 +1,4 @@
-"""Times crm_simulate and a warm Aplomb by turns: measure.py APLOMB FOLDER ROUNDS."""
+"""Times crm_simulate and a warmed-up Aplomb alternately: measure.py APLOMB DIRECTORY ROUNDS."""
 import shutil
 import statistics
 import subprocess

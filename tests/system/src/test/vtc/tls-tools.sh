@@ -1,4 +1,4 @@
-# What the tls-*.vtc scripts share. To be sourced in their temporary directory.
+# Helpers shared by the tls-*.vtc scripts. Source this file in their temporary directory.
 set -e
 
 # issue NAME ISSUER leaf|authority [options of openssl ca]: NAME.crt, NAME.key, and both in NAME.pem.
@@ -14,7 +14,7 @@ issue() {
     cat $name.crt $name.key >$name.pem
 }
 
-# The authorities 'root' and, below it, 'middle'.
+# Creates the CA 'root' and its intermediate CA 'middle'.
 authorities() {
     printf '%s\n' '[ca]' default_ca=own '[own]' database=index serial=serial new_certs_dir=. \
         default_md=sha256 default_days=9 default_crl_days=9 unique_subject=no policy=names \
@@ -39,7 +39,7 @@ ocsp() {
         -ndays 2 -no_nonce -noverify -respout $3 >>ca.log
 }
 
-# ask SOCKET [options of openssl s_client]: the handshake and the answer to one request.
+# ask SOCKET [options of openssl s_client]: prints the handshake and the response to one request.
 ask() {
     socket=$1
     shift
@@ -51,7 +51,7 @@ cli() {
     if [ $# = 1 ]; then echo "$1"; else echo "$1 <<" && cat $2 && echo; fi | socat -t 30 - unix:admin.sock
 }
 
-# has TEXT...: fails unless standard input has them all.
+# has TEXT...: fails unless standard input contains every TEXT.
 has() {
     cat >seen
     for wanted; do

@@ -57,16 +57,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/**
- * The command line: its commands, their help, the completion of the shell. Bad words give exit code
- * 1.
- *
- * <p>The words after {@code proxy} are HAProxy's language, those after {@code vrrp} keepalived's,
- * those after {@code mon} Mon's, those after {@code simulate} crm_simulate's, and those after
- * {@code resource} and its like pcs's, not picocli's ({@code -db} is one option), so they are cut
- * off before picocli sees them; picocli knows these commands for help and completion only. Commands
- * are described by calls, not annotations: reading annotations costs a tenth of the start.
- */
+/** The top-level command line, with its commands, help and shell completion. Invalid arguments give exit code 1. <p>Some commands use another product's syntax: {@code proxy} HAProxy's, {@code vrrp} keepalived's, {@code mon} Mon's, {@code simulate} crm_simulate's, and {@code resource} and similar commands pcs's. picocli cannot parse these ({@code -db} is one option), so their arguments are split off first, and picocli knows these commands only for help and completion. Commands are defined programmatically because reading annotations would take a tenth of the startup time. */
 final class CommandLineProgram {
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -84,11 +75,7 @@ final class CommandLineProgram {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param foreign commands with a grammar of their own: run on the words after them, they answer
-     *     the exit code
-     * @param daemon runs {@code aplomb daemon} on a state directory, empty for the usual one
-     */
+    /** @param foreign the commands with their own syntax; each takes the remaining arguments and returns the exit code @param daemon runs {@code aplomb daemon} on a state directory, or on the default one if the string is empty */
     CommandLineProgram(
             Map<String, ToIntFunction<List<String>>> foreign,
             ToIntFunction<String> daemon,
@@ -115,17 +102,14 @@ final class CommandLineProgram {
             return commandLine(List.of()).execute(words);
         }
         if (cut == 0) {
-            // The starts that matter do not load picocli.
+            // Fast path: the commands whose startup time matters do not load picocli.
             return foreign(words[0], all.subList(1, words.length));
         }
         return commandLine(all.subList(cut + 1, words.length))
                 .execute(Arrays.copyOf(words, cut + 1));
     }
 
-    /**
-     * Where a command with a grammar of its own stands; -1 when another command, or none, comes
-     * first.
-     */
+    /** Returns the index of a command with its own syntax, or -1 if the first command is another one or there is none. */
     private int foreignWord(String... words) {
         for (int i = 0; i < words.length; i++) {
             if (words[i].equals(LOG_FORMAT)) {
@@ -303,17 +287,16 @@ final class CommandLineProgram {
                                         .type(LogFormat.class)
                                         .paramLabel("human|json")
                                         .description(
-                                                "How log lines look on standard error (default:"
-                                                        + " human).")
+                                                "Format of log lines on standard error (default: human).")
                                         .build())
                         .addOption(
                                 OptionSpec.builder("--version")
                                         .versionHelp(true)
-                                        .description("Print the version and end.")
+                                        .description("Print the version and exit.")
                                         .build())
                         .addOption(Options.help());
         root.usageMessage()
-                .description("One program that keeps a service standing.")
+                .description("A high-availability platform in one program.")
                 .synopsisSubcommandLabel("COMMAND");
         return failingWithOne(root);
     }
@@ -335,8 +318,8 @@ final class CommandLineProgram {
             case MON ->
                     foreignSpec(
                             name,
-                            "Looks after services: takes the command line, the configuration and"
-                                    + " the scripts of Mon.",
+                            "The service monitor: takes the command line, the configuration and"
+ + " the scripts of Mon.",
                             MonUsage.optionNames());
             case MONCMD -> foreignSpec(name, MoncmdRun.ABOUT, List.of("--state"));
             case SIMULATE -> foreignSpec(name, SimulateUsage.ABOUT, SimulateUsage.optionNames());
@@ -360,8 +343,8 @@ final class CommandLineProgram {
                 Options.text(
                         STATE,
                         "DIR",
-                        "Where it keeps what it must not forget (default: $APLOMB_STATE,"
-                                + " else /var/lib/aplomb/cluster)."));
+                        "Directory for persistent state (default: $APLOMB_STATE, else"
+ + " /var/lib/aplomb/cluster)."));
         return command;
     }
 
@@ -397,21 +380,19 @@ final class CommandLineProgram {
         ZSH
     }
 
-    /** What all nodes have written down, where one runs here. */
+    /** Returns the events recorded by all cluster nodes, if a node runs on this machine. */
     private Optional<String> clusterEvents() {
         return Files.exists(StateDirectory.of(System.getenv()).socket())
                 ? asked("cluster", "events").map(lines -> new String(lines, StandardCharsets.UTF_8))
                 : Optional.empty();
     }
 
-    /** As {@code pcs cluster cib} prints it. */
+    /** Returns the live CIB, as {@code pcs cluster cib} prints it. */
     private Optional<byte[]> liveBase() {
         return asked("cluster", "cib");
     }
 
-    /**
-     * What the running cluster answers to words of pcs; empty where it does not, and why was told.
-     */
+    /** Runs a pcs command against the live cluster and returns its output. On failure, prints the error and returns empty. */
     private Optional<byte[]> asked(String... words) {
         ByteArrayOutputStream base = new ByteArrayOutputStream();
         PrintStream into = new PrintStream(base, false, StandardCharsets.UTF_8);

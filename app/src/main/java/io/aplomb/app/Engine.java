@@ -20,16 +20,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The engines of this build. */
+/** Factories that connect the command line to the proxy and cluster implementations. */
 final class Engine {
     private Engine() {}
 
-    /** What {@code aplomb proxy} runs. */
+    /** Returns the implementation of {@code aplomb proxy}. */
     static Optional<ProxyProgram> program() {
         return Optional.of(new HaproxyProgram(ProgramVersion.number()));
     }
 
-    /** Runs {@code aplomb daemon} on a state directory, empty for the usual one. */
+    /** Runs {@code aplomb daemon} on a state directory, or on the default one if the string is empty. */
     static int daemon(Map<String, String> environment, PrintStream err, String directory) {
         StateDirectory state =
                 directory.isEmpty() ? StateDirectory.of(environment) : StateDirectory.at(directory);
@@ -51,7 +51,7 @@ final class Engine {
         }
     }
 
-    /** The agents of this machine. */
+    /** Returns the resource agents installed on this machine. */
     static AgentCatalog agents(Map<String, String> environment) {
         return agents(StateDirectory.of(environment));
     }
@@ -60,7 +60,7 @@ final class Engine {
         return new LocalAgents(new AgentLibrary(AgentPlaces.of("", state.path())));
     }
 
-    /** What agents call to speak to the cluster. */
+    /** Returns the executable that agents call to reach the cluster. */
     private static Path launcher() {
         return Path.of(System.getProperty("aplomb.program", "aplomb"));
     }

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** The program {@code aplomb}. */
+/** Entry point of the {@code aplomb} program. */
 public final class Main {
     private Main() {}
 
-    /** Runs the command that the words name and ends the process with its exit code. */
+    /** Runs the command given by the arguments and exits with its exit code. */
     public static void main(String[] words) {
         if (words.length > 0 && words[0].equals(CommandLineProgram.PROXY)) {
             ProcessSignals.dieOfInterrupt();

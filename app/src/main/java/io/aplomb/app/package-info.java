@@ -1,4 +1,4 @@
-/** The program: command line and wiring, the one jar. */
+/** The application's entry point, command line and wiring, packaged as one jar. */
 @NullMarked
 package io.aplomb.app;
 

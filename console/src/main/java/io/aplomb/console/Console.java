@@ -26,15 +26,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A console that is served. */
+/** The running web console: an HTTP server for the API and the web pages. Thread-safe. */
 public final class Console implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
-    /**
-     * Nothing but what comes from here, no script inside of a page, no page inside of another.
-     * Attributes may have styles: the plots and the widths of bars are made of them.
-     */
+    /** Security headers: same-origin resources only, no inline scripts, no framing. Inline style attributes are allowed because plots and bar widths need them. */
     private static final Map<String, String> SECURITY =
             Map.of(
                     "Content-Security-Policy",
@@ -53,7 +50,7 @@ public final class Console implements Closeable {
                     "Cross-Origin-Resource-Policy",
                     "same-origin");
 
-    /** One packet holds what is smaller. */
+    /** Smaller bodies fit in one packet and are not worth compressing. */
     private static final int WORTH_PACKING_BYTES = 1_400;
 
     private final Api api;
@@ -85,38 +82,33 @@ public final class Console implements Closeable {
         Thread.ofVirtual().name("console-names").start(this::learnOwnNames);
     }
 
-    /** Lets people ask by what the machine calls itself. Where DNS is dead, that takes a while. */
+    /** Accepts the machine's own host names in requests. May block for a long time if DNS is down. */
     private void learnOwnNames() {
         try {
             InetAddress self = InetAddress.getLocalHost();
             provenance.accept(self.getHostName());
             provenance.accept(self.getCanonicalHostName());
         } catch (UnknownHostException nameless) {
-            LOG.debug("This machine does not know its own name.", nameless);
+            LOG.debug("Cannot resolve the local host name.", nameless);
         }
     }
 
-    /** Serves from now on. */
+    /** Starts the console. */
     public static Console start(Settings settings, Platform platform) throws IOException {
         return new Console(settings, platform);
     }
 
-    /** Where it listens. */
+    /** Returns the listening address. */
     public InetSocketAddress address() {
         return server.address();
     }
 
-    /** The file with the first administrator's token; empty where there were tokens already. */
+    /** Returns the file that holds the initial administrator token; empty if tokens already existed. */
     public Optional<Path> firstToken() {
         return firstToken;
     }
 
-    /**
-     * What follows the console's URL in a link that logs the administrator in, once and within ten
-     * minutes. Browsers do not send it on, nor do servers log it.
-     *
-     * @return empty where there is no administrator
-     */
+    /** Returns the URL fragment of a link that logs the administrator in once, within ten minutes. Browsers do not send fragments, so servers do not log them. @return empty if there is no administrator */
     public Optional<String> invitation() throws IOException {
         return sessions.invite().map(word -> "#log-in=" + word);
     }
@@ -128,13 +120,13 @@ public final class Console implements Closeable {
         } catch (RefusedException refused) {
             reply = Json.refusal(refused);
         } catch (RuntimeException bug) {
-            LOG.error("The console could not answer {} {}.", request.method(), request.path(), bug);
+            LOG.error("The console failed to handle {} {}.", request.method(), request.path(), bug);
             reply =
                     Json.refusal(
                             new RefusedException(
                                     RefusedException.BUG,
-                                    "The console made a mistake.",
-                                    "Its log says more."));
+                                    "Internal error in the console.",
+                                    "See the console's log for details."));
         }
         for (Map.Entry<String, String> field : SECURITY.entrySet()) {
             reply = reply.with(field.getKey(), field.getValue());
@@ -163,7 +155,7 @@ public final class Console implements Closeable {
                 : reply;
     }
 
-    /** Streams end at once; what somebody has begun to do may take some seconds to end. */
+    /** Closes event streams at once. Requests in progress may take a few seconds to finish. */
     @Override
     public void close() {
         live.close();

@@ -2,7 +2,7 @@ package io.aplomb.console;
 
 import io.aplomb.base.Clock;
 
-/** The machine's time. */
+/** The system's monotonic and wall clocks. */
 enum SystemClock implements Clock {
     INSTANCE;
 

@@ -1,7 +1,4 @@
-/**
- * The console: one place to watch the platform and to act. It serves an API, live events and web
- * pages; what the platform is and does comes through {@link io.aplomb.console.backend.Platform}.
- */
+/** The web console for observing and operating the platform. It serves an API, live events and web pages, and reaches the platform through {@link io.aplomb.console.backend.Platform}. */
 @NullMarked
 package io.aplomb.console;
 

@@ -23,7 +23,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Those who look on, and what becomes of them and of others when it ends. */
+/** Tests the event stream's viewers, and the effect of shutdown on them and on other requests. */
 class EventStreamTest {
 
     private static final int VIEWERS = 100;
@@ -44,7 +44,7 @@ class EventStreamTest {
         return new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
     }
 
-    /** False where it ends before. */
+    /** Returns false if the stream ends first. */
     private static boolean reaches(BufferedReader lines, String line) throws IOException {
         String next = lines.readLine();
         while (next != null && !next.equals(line)) {

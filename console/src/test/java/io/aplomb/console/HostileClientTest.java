@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What somebody sends who means no good, octet by octet. */
+/** Tests the console with malicious requests, sent as raw bytes. */
 class HostileClientTest {
 
     private static final String HOST = "Host: localhost\r\n";
@@ -32,14 +32,14 @@ class HostileClientTest {
         console.close();
     }
 
-    /** The answer's head and body, and that the connection is closed where it has to be. */
+    /** Returns the response's head and body, and checks that the connection is closed where required. */
     private static String answer(String request) {
         try (Wire wire = ScriptedClient.connect(console.port())) {
             return wire.send(request).readMessage();
         }
     }
 
-    /** A proxy in front may read another length: what follows would be somebody else's request. */
+    /** A front proxy might use the other length, which would allow request smuggling. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -117,9 +117,9 @@ class HostileClientTest {
                     answer(
                             "POST %s HTTP/1.1\r\n%sAuthorization: Bearer %s\r\n%s\r\n\r\n"
                                     .formatted(path, HOST, console.token(Role.ADMIN), field));
-            assertThat(answer).startsWith("HTTP/1.1 403 ").contains("Another site's page");
+            assertThat(answer).startsWith("HTTP/1.1 403 ").contains("Cross-site request");
         }
-        assertThat(console.read("/audit?lines=1").toString()).contains("Another site's page");
+        assertThat(console.read("/audit?lines=1").toString()).contains("Cross-site request");
     }
 
     @Test

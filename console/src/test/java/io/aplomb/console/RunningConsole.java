@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A console on a free port, with one token for each role, named as the role. */
+/** A test console on a free port, with one token per role, named after the role. */
 public final class RunningConsole implements Closeable {
 
-    /** Where the API begins. */
+    /** The path prefix of the API. */
     public static final String API = "/api/v1";
 
     private final Console console;
@@ -43,17 +43,17 @@ public final class RunningConsole implements Closeable {
         this.console = Console.start(settings, platform);
     }
 
-    /** With a platform that does as it is told. */
+    /** Starts a console on a fake platform. */
     public static RunningConsole start(Path folder) throws IOException {
         return start(folder, new FakePlatform(System::currentTimeMillis));
     }
 
-    /** With any. */
+    /** Starts a console on the given platform. */
     public static RunningConsole start(Path folder, Platform platform) throws IOException {
         return new RunningConsole(folder, platform);
     }
 
-    /** On 127.0.0.1. */
+    /** Returns the port on 127.0.0.1. */
     public int port() {
         return console.address().getPort();
     }
@@ -63,17 +63,17 @@ public final class RunningConsole implements Closeable {
         return console.invitation().orElseThrow();
     }
 
-    /** Those of this console. */
+    /** Returns the console's token store. */
     public TokenStore tokens() {
         return tokens;
     }
 
-    /** The text of a role's token. */
+    /** Returns the secret of a role's token. */
     public String token(Role role) {
         return java.util.Objects.requireNonNull(texts.get(role));
     }
 
-    /** A request without a token, for more to be added. */
+    /** Returns a request builder without credentials. */
     public HttpRequest.Builder request(String method, String path, String body) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path))
                 .method(
@@ -81,12 +81,12 @@ public final class RunningConsole implements Closeable {
                         body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
     }
 
-    /** What is answered to that request. */
+    /** Sends a request and returns the response. */
     public HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    /** What the API answers to the holder of a role's token; empty for a stranger. */
+    /** Calls the API with a role's token, or anonymously if the role is empty. */
     public HttpResponse<String> ask(Optional<Role> role, String method, String path, String body)
             throws Exception {
         HttpRequest.Builder request = request(method, API + path, body);
@@ -94,7 +94,7 @@ public final class RunningConsole implements Closeable {
         return send(request);
     }
 
-    /** What an administrator reads there. */
+    /** Reads an API path as administrator. */
     public JsonElement read(String path) throws Exception {
         return JsonParser.parseString(ask(Optional.of(Role.ADMIN), "GET", path, "").body());
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Browsers that log in, and what protects them. */
+/** Tests browser sessions and their protections. */
 class SessionTest {
 
     private static final Pattern INLINE_SCRIPT =
@@ -69,7 +69,7 @@ class SessionTest {
                 .endsWith("; Path=/; HttpOnly; SameSite=Strict");
         assertThat(withCookie(cookie, "GET", "/logs/witness").statusCode()).isEqualTo(200);
 
-        // The same name with a lesser role: the next request knows it.
+        // The token is recreated with a lower role, which takes effect on the next request.
         assertThat(console.tokens().remove("operator")).isTrue();
         assertThat(console.tokens().add("operator", Role.VIEWER)).isPresent();
         assertThat(withCookie(cookie, "GET", "/logs/witness").statusCode()).isEqualTo(401);
@@ -100,7 +100,7 @@ class SessionTest {
         assertThat(console.read("/audit").toString()).doesNotContain("guess");
     }
 
-    /** Who may only look could else have the log forget what others did. */
+    /** Otherwise a viewer could flood the log until other users' entries are rotated out. */
     @Test
     void refusalsWithoutEnd_fillNoLog() throws Exception {
         for (int i = 0; i < 120; i++) {
@@ -153,7 +153,7 @@ class SessionTest {
         }
     }
 
-    /** For 127.0.0.1, and trusted by itself. */
+    /** Returns a TLS context with a certificate for 127.0.0.1 that it also trusts. */
     private SSLContext certified() throws Exception {
         Path store = folder.resolve("keys.p12");
         Process keytool =

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What other machines ask of this one: to do something itself, or to be let into its cluster. */
+/** Dispatches requests from other machines: operations on this machine, forwarded console calls and requests to join its cluster. */
 final class Admission implements EnrolHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
@@ -33,7 +33,7 @@ final class Admission implements EnrolHandler {
         if (!(request instanceof EnrolRequest.Join join)) {
             return machine.answer(request, host);
         }
-        LOG.info("{} asks to be let in as {} {}", host, join.node(), join.addresses());
+        LOG.info("{} requests to join as {} {}", host, join.node(), join.addresses());
         Optional<String> why = cluster.refusal(join);
         return why.isPresent() ? new EnrolReply.Refused(why.get()) : new EnrolReply.Done();
     }
@@ -42,12 +42,12 @@ final class Admission implements EnrolHandler {
     public void admit(EnrolRequest.Join join, EnrolChannel channel) throws IOException {
         try {
             cluster.admit(join, channel);
-            LOG.info("{} belongs to the cluster now", join.node());
+            LOG.info("{} has joined the cluster", join.node());
         } catch (CommandFailure refused) {
-            LOG.warn("{} was not let in: {}", join.node(), String.join(" ", refused.lines()));
+            LOG.warn("{} was not admitted: {}", join.node(), String.join(" ", refused.lines()));
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
-            throw new IOException("the daemon ends", ended);
+            throw new IOException("the daemon is shutting down", ended);
         }
     }
 }

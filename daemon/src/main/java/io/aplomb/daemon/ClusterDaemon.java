@@ -23,9 +23,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** The daemon of one state directory: its node and its socket. */
+/** The cluster daemon of one state directory, which owns the node, the admin socket and the enrolment server. */
 public final class ClusterDaemon implements AutoCloseable {
-    /** For resources to stop or to go elsewhere; what takes longer is stopped where it is. */
+    /** Time allowed for resources to stop or move on shutdown. After that, they are stopped locally. */
     private static final Duration LEAVE = Duration.ofSeconds(150);
 
     private final NodeKeeper keeper;
@@ -50,7 +50,7 @@ public final class ClusterDaemon implements AutoCloseable {
                         state.path(), settings.provisioned(), settings.environment(), clock);
         LocalMachine machine = new LocalMachine(settings, keeper);
         OtherMachines others = new OtherMachines(settings.name(), state.path(), tokens);
-        MachineWords words =
+        MachineWords commands =
                 new MachineWords(
                         state,
                         keeper,
@@ -59,10 +59,11 @@ public final class ClusterDaemon implements AutoCloseable {
                         new JoinWord(machine, others, keeper),
                         new EventsWord(settings.environment(), others, keeper));
         ClusterMachines machines =
-                new ClusterMachines(machine, others, state, keeper, words, clock);
+                new ClusterMachines(machine, others, state, keeper, commands, clock);
         this.programs = Programs.of(machines, agents, clock);
         this.platform = new PlatformDesk(settings, keeper, others, services, clock);
-        // first: who sees the socket may count on other machines reaching this one
+        // Started first, so that other machines can reach this one by the time the admin socket
+        // exists.
         this.enrolment = enrolment(settings, tokens, new Admission(machine, machines, platform));
         try {
             this.server = AdminServer.open(state.socket(), this::carryOut);
@@ -79,18 +80,14 @@ public final class ClusterDaemon implements AutoCloseable {
                     settings.name(), settings.state().path(), settings.listen(), tokens, handler);
         } catch (BindException taken) {
             throw new IOException(
-                    "port %d, where other machines reach this one: %s; is it pcsd's? stop that"
+                    ("cannot listen on port %d for other machines: %s; if pcsd is using"
+ + " it, stop pcsd")
                             .formatted(settings.listen().getPort(), taken.getMessage()),
                     taken);
         }
     }
 
-    /**
-     * Opens the socket, and starts the node where it is enabled.
-     *
-     * @param services what it answers for this machine when a console asks, here or elsewhere
-     * @throws IOException for a person: another daemon runs there, or the directory cannot be used
-     */
+    /** Opens the sockets and starts the node if it is enabled. @param services serves local and remote console requests about this machine @throws IOException if another daemon is running on the directory or the directory is unusable; the message is suitable for the operator */
     public static ClusterDaemon start(
             DaemonSettings settings,
             ClusterNodes nodes,
@@ -117,7 +114,7 @@ public final class ClusterDaemon implements AutoCloseable {
         }
     }
 
-    /** The node of this machine. */
+    /** Returns the lifecycle of this machine's node. */
     public NodeKeeper keeper() {
         return keeper;
     }
@@ -129,7 +126,7 @@ public final class ClusterDaemon implements AutoCloseable {
             return platform.carryOut(caller);
         }
         if (words.isEmpty() || !Programs.names().contains(words.getFirst())) {
-            caller.err().println("Error: the daemon knows no program of that name");
+            caller.err().println("Error: the daemon does not know this program");
             return 1;
         }
         return Tool.carryOut(
@@ -149,7 +146,7 @@ public final class ClusterDaemon implements AutoCloseable {
         return keeper.node().map(ClusterNode::self).map(node -> person + '@' + node).orElse(person);
     }
 
-    /** Leaves the cluster in order, then ends. */
+    /** Leaves the cluster gracefully and shuts down. */
     @Override
     public void close() throws IOException {
         try {

@@ -40,14 +40,14 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sets clusters up, lets machines in and out, starts and stops nodes, here and elsewhere. */
+/** Executes the commands that set up a cluster, add and remove machines, and start and stop local and remote nodes. */
 final class ClusterMachines implements Machines {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMachines.class);
 
-    /** More than these decide nothing better, and only make each decision slower. */
+    /** More voters would add little and slow down every commit. */
     private static final int MAX_VOTERS = 5;
 
-    /** As Corosync's; the store's is the next. */
+    /** Port of the links, the same as Corosync's. The store uses the next port. */
     static final int LINK_PORT = 5405;
 
     private final LocalMachine machine;
@@ -108,7 +108,7 @@ final class ClusterMachines implements Machines {
                     become(now -> Networks.updated(now, update.link(), update.addresses()));
             default ->
                     throw CommandFailure.because(
-                            "this is not done by a daemon of this version: "
+                            "this version of the daemon does not support "
                                     + order.getClass().getSimpleName());
         }
         return 0;
@@ -118,7 +118,7 @@ final class ClusterMachines implements Machines {
         Membership of(Membership now) throws CommandFailure;
     }
 
-    /** The same nodes, with other addresses; all of them take them over at once. */
+    /** Changes the addresses of the existing nodes. All nodes apply the change at once. */
     private void become(Change change) throws CommandFailure, InterruptedException {
         Membership now = running().state().membership();
         LiveCluster.submit(running(), new Command.ChangeMembership(now, change.of(now)));
@@ -153,9 +153,9 @@ final class ClusterMachines implements Machines {
         List<ClusterOrder.Host> hosts = resolved(setup.hosts());
         if (hosts.stream().noneMatch(host -> host.name().equals(machine.name()))) {
             throw CommandFailure.because(
-                    "this machine is called '%s', and is none of the nodes of the new cluster"
+                    "this machine is named '%s', which is not one of the nodes of the new cluster"
                             .formatted(machine.name()),
-                    "  name it so, or start its daemon with --name");
+                    "  add it under that name, or start its daemon with --name");
         }
         Membership membership = Networks.reachable(membership(setup.cluster(), hosts));
         for (ClusterOrder.Host host : hosts) {
@@ -183,10 +183,7 @@ final class ClusterMachines implements Machines {
         }
     }
 
-    /**
-     * Has all members know each other, as far as this machine knows them: any of them may have to
-     * speak for the cluster when this one is gone.
-     */
+    /** Distributes the fingerprints that this machine knows to all members, so that any of them can manage the cluster if this one fails. */
     private void introduce(Membership membership) throws CommandFailure {
         Map<String, String> known = new HashMap<>(others.fingerprints());
         known.keySet().retainAll(membership.members().stream().map(Member::name).toList());
@@ -196,13 +193,13 @@ final class ClusterMachines implements Machines {
                 try {
                     tell(member, introduction);
                 } catch (CommandFailure silent) {
-                    LOG.warn("{} was not told of the others: {}", member.name(), silent.lines());
+                    LOG.warn("cannot send the known hosts to {}: {}", member.name(), silent.lines());
                 }
             }
         }
     }
 
-    /** With addresses that are the same for all nodes at all times. */
+    /** Resolves the hosts to IP addresses, so that all nodes always use the same ones. */
     private static List<ClusterOrder.Host> resolved(List<ClusterOrder.Host> hosts)
             throws CommandFailure {
         List<ClusterOrder.Host> all = new ArrayList<>();
@@ -239,7 +236,7 @@ final class ClusterMachines implements Machines {
                 LINK_PORT + 1);
     }
 
-    /** A machine that belongs to a cluster already is taken only by force. */
+    /** Ensures that a machine is not in a cluster. With {@code force}, its existing cluster configuration is destroyed. */
     private void free(ClusterOrder.Host host, boolean force, ToolCall call) throws CommandFailure {
         boolean here = host.name().equals(machine.name());
         if (!here) {
@@ -251,9 +248,9 @@ final class ClusterMachines implements Machines {
         }
         if (!force) {
             throw CommandFailure.because(
-                    "%s: it belongs to the cluster '%s' already"
+                    "%s: already a member of the cluster '%s'"
                             .formatted(host.name(), status.cluster()),
-                    "  take it out there: aplomb cluster destroy, or use --force");
+                    "  run aplomb cluster destroy there, or use --force");
         }
         EnrolReply _ = ask(host.name(), host.addresses(), new EnrolRequest.Destroy());
     }
@@ -264,7 +261,7 @@ final class ClusterMachines implements Machines {
                 : new EnrolReply.Status(host, "", "", false, false);
     }
 
-    /** The same whether it is this machine or another. */
+    /** Sends a request to a machine, which may be this one. */
     private EnrolReply ask(String host, List<String> addresses, EnrolRequest request)
             throws CommandFailure {
         if (!host.equals(machine.name())) {
@@ -307,7 +304,7 @@ final class ClusterMachines implements Machines {
             throws CommandFailure, GeneralSecurityException {
         EnrolReply key = OtherMachines.ask(channel, new EnrolRequest.NewKey(member.name()));
         if (!(key instanceof EnrolReply.Key made)) {
-            throw CommandFailure.because(member.name() + " made no key");
+            throw CommandFailure.because(member.name() + " did not generate a key");
         }
         X509Certificate certificate =
                 authority.issue(
@@ -368,7 +365,8 @@ final class ClusterMachines implements Machines {
             case START -> startAll(chosen, order.waitSeconds(), call);
             case STOP, KILL -> {
                 warnOfQuorum(order, chosen);
-                // the one that leads last: each change of office costs a moment
+                // Reverse order, so that the likely leader stops last: every leader change takes
+                // time.
                 each(
                         chosen.reversed(),
                         new EnrolRequest.Stop(),
@@ -408,7 +406,7 @@ final class ClusterMachines implements Machines {
         return chosen;
     }
 
-    /** As pcs: who would take the rest's majority away says so with --force. */
+    /** Requires {@code --force} if stopping the nodes would cost the others their quorum, as pcs does. */
     private void warnOfQuorum(ClusterOrder.Nodes order, List<Member> chosen) throws CommandFailure {
         Optional<ClusterNode> running = keeper.node();
         if (running.isEmpty() || order.force() || order.scope().all()) {
@@ -480,7 +478,7 @@ final class ClusterMachines implements Machines {
         }
     }
 
-    /** Has a machine become a member. Its node has to run before the others count on it. */
+    /** Adds a machine as a member. Its node must be running before the others count its vote. */
     private Member admit(ClusterOrder.Host wanted, Member.Kind kind, boolean start, ToolCall call)
             throws CommandFailure, InterruptedException {
         ClusterNode node = running();
@@ -488,7 +486,7 @@ final class ClusterMachines implements Machines {
         Membership membership = node.state().membership();
         if (membership.find(host.name()).isPresent()) {
             throw CommandFailure.because(
-                    "node '%s' belongs to this cluster already".formatted(host.name()));
+                    "node '%s' is already a member of this cluster".formatted(host.name()));
         }
         free(host, false, call);
         Member member;
@@ -509,17 +507,17 @@ final class ClusterMachines implements Machines {
             throw OtherMachines.failure(host.name(), failed);
         }
         call.print(
-                "%s: it belongs to the cluster now%s%n"
+                "%s: added to the cluster%s%n"
                         .formatted(
                                 member.name(),
                                 kind == Member.Kind.WITNESS ? ", as a witness" : ""));
         if (!start) {
-            call.print(member.name() + ": its node runs already, for it has a vote\n");
+            call.print(member.name() + ": its node has been started, because it is a voter\n");
         }
         return member;
     }
 
-    /** One after the other: each is added to the membership that the one before left. */
+    /** Admits a machine. Admissions are serialized, so that each extends the membership that the previous one produced. */
     private Member admit(EnrolChannel channel, Function<Membership, Member> wanted)
             throws CommandFailure, InterruptedException {
         admitting.lockInterruptibly();
@@ -544,24 +542,24 @@ final class ClusterMachines implements Machines {
         }
     }
 
-    /** Why a machine that asks for it is not let in; empty where it is. */
+    /** Returns the reason for rejecting a join request, or empty if it is acceptable. */
     Optional<String> refusal(EnrolRequest.Join join) {
         try {
             Membership membership = running().state().membership();
             ClusterAuthority _ = authority();
             int networks = membership.members().getFirst().addresses().size();
             if (!NodeSubject.isName(join.node())) {
-                return Optional.of("'%s' is no name of a node".formatted(join.node()));
+                return Optional.of("'%s' is not a valid node name".formatted(join.node()));
             }
             if (membership.find(join.node()).isPresent()) {
                 return Optional.of(
-                        ("node '%1$s' belongs to this cluster already; if it was installed anew,"
-                                        + " first: aplomb cluster node remove %1$s")
+                        ("node '%1$s' is already a member of this cluster; if it was"
+ + " reinstalled, first run: aplomb cluster node remove %1$s")
                                 .formatted(join.node()));
             }
             if (join.addresses().size() != networks) {
                 return Optional.of(
-                        "this cluster has %d networks: give as many addr=ADDRESS"
+                        "this cluster has %d networks: specify one addr=ADDRESS for each"
                                 .formatted(networks));
             }
             return Optional.empty();
@@ -570,7 +568,7 @@ final class ClusterMachines implements Machines {
         }
     }
 
-    /** Lets a machine in that {@link #refusal} had nothing against. */
+    /** Admits a machine whose request has passed {@link #refusal}. */
     void admit(EnrolRequest.Join join, EnrolChannel channel)
             throws CommandFailure, InterruptedException {
         List<String> addresses = Networks.resolved(join.addresses());
@@ -596,8 +594,7 @@ final class ClusterMachines implements Machines {
                     .orElseThrow(
                             () ->
                                     CommandFailure.because(
-                                            "the key of the cluster's authority is not on this"
-                                                    + " machine: add the node from another one"));
+                                            "the cluster CA key is not on this machine: add the node from another one"));
         } catch (IOException damaged) {
             throw CommandFailure.because(String.valueOf(damaged.getMessage()));
         }
@@ -641,7 +638,7 @@ final class ClusterMachines implements Machines {
                                                         + " configuration"));
         if (name.equals(machine.name())) {
             throw CommandFailure.because(
-                    "a node is not removed by itself: run this on another node");
+                    "a node cannot remove itself: run this on another node");
         }
         Map<String, CommandFailure> silent = new LinkedHashMap<>();
         try {
@@ -666,9 +663,9 @@ final class ClusterMachines implements Machines {
         } else {
             call.warn(
                     List.of(
-                            "Warning: %s could not be told; there: aplomb cluster destroy"
+                            "Warning: %s could not be reached; run aplomb cluster destroy there"
                                     .formatted(name)));
         }
-        call.print(name + ": it does not belong to the cluster any more\n");
+        call.print(name + ": removed from the cluster\n");
     }
 }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster's daemon at its desk: it is there. All else goes the way of the cluster's words. */
+/** Control socket service of the cluster daemon. It only reports that the daemon is running; everything else uses the cluster commands. */
 final class DaemonAttendant implements Attendant {
 
     @Override
@@ -30,6 +30,7 @@ final class DaemonAttendant implements Attendant {
     public Outcome reload() {
         return new Outcome(
                 false,
-                "the cluster has no configuration file: aplomb resource, aplomb property...");
+                "the cluster has no configuration file; use aplomb resource, aplomb"
+ + " property, ...");
     }
 }

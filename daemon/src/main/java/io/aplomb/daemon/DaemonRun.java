@@ -15,14 +15,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code aplomb daemon}: in the foreground until it is told to end. */
+/** Entry point of {@code aplomb daemon}, which runs in the foreground until it is signalled to stop. */
 public final class DaemonRun {
-    /** The word that leads here. */
+    /** The subcommand name. */
     public static final String NAME = "daemon";
 
-    /** In one line. */
+    /** One-line description. */
     public static final String ABOUT =
-            "The cluster's daemon on this machine: what pcsd, Corosync and Pacemaker are together.";
+            "Runs the cluster daemon on this machine; replaces pcsd, Corosync and"
+ + " Pacemaker.";
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
@@ -34,10 +35,7 @@ public final class DaemonRun {
     private final PrintStream err;
     private final String version;
 
-    /**
-     * @param version of the program
-     * @param services what it answers for this machine when a console asks
-     */
+    /** Creates the command. @param version the program version @param services serves console requests about this machine */
     public DaemonRun(
             String version,
             Map<String, String> environment,
@@ -55,12 +53,7 @@ public final class DaemonRun {
         this.err = err;
     }
 
-    /**
-     * Runs until INT or TERM.
-     *
-     * @param state where the daemon keeps what it must not forget
-     * @return 0, or 1 where it could not start
-     */
+    /** Runs until SIGINT or SIGTERM. @param state the directory of the daemon's persistent state @return 0, or 1 if the daemon could not start */
     public int run(StateDirectory state) {
         ProcessSignals requests = signals.get();
         SystemdNotifier systemd = new SystemdNotifier(environment);
@@ -72,14 +65,14 @@ public final class DaemonRun {
                                 services,
                                 InstantSource.system());
                 var _ = Desk.open(environment, "cluster", new DaemonAttendant())) {
-            LOG.info("the daemon answers at {}", state.socket());
+            LOG.info("the daemon is listening on {}", state.socket());
             systemd.ready(
                     daemon.keeper()
                             .node()
                             .map(node -> "node " + node.self())
-                            .orElse("no node runs"));
+                            .orElse("no node is running"));
             while (requests.take() != ProcessSignals.Request.STOP) {
-                LOG.debug("a signal that means nothing here");
+                LOG.debug("ignoring a signal");
             }
             systemd.stopping("leaving the cluster");
             return 0;

@@ -9,13 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * What a daemon is told.
- *
- * @param name of this machine as a node
- * @param listen where other machines reach it
- * @param provisioned the file with a token that an installation leaves on all its machines
- */
+/** Immutable settings of the cluster daemon. @param name this machine's node name @param listen the address on which other machines reach it @param provisioned the file in which a provisioning system places a token shared by all its machines */
 public record DaemonSettings(
         StateDirectory state,
         String name,
@@ -26,16 +20,12 @@ public record DaemonSettings(
     private static final String NAME = "APLOMB_NODE";
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
-    /** Keeps a copy. */
+    /** Makes an immutable copy of the environment. */
     public DaemonSettings {
         environment = Map.copyOf(environment);
     }
 
-    /**
-     * The usual ones: the name is {@code $APLOMB_NODE}, else that of the machine.
-     *
-     * @throws IOException where the machine does not say its name
-     */
+    /** Returns the default settings. The node name is {@code $APLOMB_NODE}, or else the host name. @throws IOException if the host name cannot be read */
     public static DaemonSettings of(
             StateDirectory state, String version, Map<String, String> environment)
             throws IOException {

@@ -16,13 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code cluster events}: what the processes of all nodes have written down, one JSON object a
- * line. Nodes that do not answer are told on standard error: of an incident the others know enough.
- */
+/** The command {@code cluster events}, which prints the events recorded by the processes of all nodes, one JSON object per line. Unreachable nodes only cause a warning, because the other nodes usually recorded enough about an incident. */
 final class EventsWord implements Tool {
 
-    /** What a node asks of another one. */
+    /** The request that fetches the events of another node. */
     static final EnrolRequest.Forward REQUEST = new EnrolRequest.Forward(List.of("events"));
 
     private final Map<String, String> environment;
@@ -55,7 +52,7 @@ final class EventsWord implements Tool {
                         call.print(output.output());
                     }
                 } catch (CommandFailure unreachable) {
-                    silent.add("Warning: without the events of " + member.name() + ":");
+                    silent.add("Warning: missing the events of " + member.name() + ":");
                     silent.addAll(unreachable.lines());
                 }
             }

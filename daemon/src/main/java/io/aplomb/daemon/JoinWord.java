@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable]}: this machine asks a member
- * to let it in, and becomes a node.
- */
+/** The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable]}, with which this machine asks a member to admit it as a node. */
 final class JoinWord implements Tool {
     private static final String ADDRESS = "addr=";
 
@@ -44,16 +41,16 @@ final class JoinWord implements Tool {
         }
         if (members.size() != 1 || addresses.contains("")) {
             throw CommandFailure.because(
-                    "name one member: aplomb cluster join MEMBER [addr=ADDRESS]... [-p TOKEN]",
-                    "  MEMBER is its name or address; make the token there: aplomb cluster token");
+                    "specify one member: aplomb cluster join MEMBER [addr=ADDRESS]... [-p TOKEN]",
+                    "  MEMBER is its name or address; create the token there: aplomb cluster token");
         }
         try {
             EnrolReply.Status status = machine.status();
             if (!status.cluster().isEmpty()) {
                 throw CommandFailure.because(
-                        "this machine belongs to the cluster '%s' already"
+                        "this machine is already a member of the cluster '%s'"
                                 .formatted(status.cluster()),
-                        "  take it out: aplomb cluster destroy");
+                        "  remove it first: aplomb cluster destroy");
             }
             join(members.getFirst(), addresses, arguments.value("-p"), call);
             if (arguments.has("--enable")) {
@@ -89,10 +86,10 @@ final class JoinWord implements Tool {
         EnrolReply.Status now = machine.status();
         if (!now.running()) {
             throw CommandFailure.because(
-                    member + " did not let this machine in after all; its log says why");
+                    member + " did not complete the admission of this machine; see its log");
         }
         call.print(
-                "%s: it belongs to the cluster '%s' now%n"
+                "%s: joined the cluster '%s'%n"
                         .formatted(machine.name(), now.cluster()));
     }
 }

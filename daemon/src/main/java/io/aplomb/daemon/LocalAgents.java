@@ -7,7 +7,7 @@ import io.aplomb.cluster.pcs.AgentMetadataReader;
 import io.aplomb.cluster.pcs.AgentMetadataReader.BadMetadataException;
 import java.util.List;
 
-/** The agents of this machine, as the words of pcs ask for them. */
+/** Agent catalog for the pcs commands, backed by the agents installed on this machine. */
 public final class LocalAgents implements AgentCatalog {
     private final AgentLibrary library;
 
@@ -28,7 +28,7 @@ public final class LocalAgents implements AgentCatalog {
         }
     }
 
-    /** Only agents of OCF have a provider; the name of a unit may have colons. */
+    /** Parses an agent name. Only OCF agents have a provider; a unit name may contain colons. */
     private static AgentName agent(String name) {
         String[] parts = name.split(":", 2);
         if (parts.length < 2) {

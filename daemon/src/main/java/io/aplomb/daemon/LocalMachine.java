@@ -32,15 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What this machine does when it is told to, by a person here or by another machine that it trusts:
- * becomes a node, starts, stops, forgets. One thing at a time.
- */
+/** Executes requests from a local operator or a trusted machine to configure, start, stop or destroy this machine's node. Thread-safe; requests run one at a time. */
 final class LocalMachine implements EnrolHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
     private static final Duration LEAVE = Duration.ofSeconds(90);
 
-    /** What belongs to the machine and not to the cluster stays. */
+    /** Entries of the state directory that belong to the machine and survive the removal of the cluster. */
     private static final Set<String> OF_MACHINE =
             Set.of(
                     "admin.sock",
@@ -75,7 +72,7 @@ final class LocalMachine implements EnrolHandler {
     @Override
     public synchronized EnrolReply answer(EnrolRequest request, String host) {
         try {
-            LOG.info("{} asks: {}", host, request.getClass().getSimpleName());
+            LOG.info("request from {}: {}", host, request.getClass().getSimpleName());
             return switch (request) {
                 case EnrolRequest.Status _ -> status();
                 case EnrolRequest.NewKey key -> newKey(key.node());
@@ -105,7 +102,7 @@ final class LocalMachine implements EnrolHandler {
                 case EnrolRequest.Forward forward when forward.equals(EventsWord.REQUEST) ->
                         new EnrolReply.Output(0, EventHistory.lines(environment), "");
                 case EnrolRequest.Forward _, EnrolRequest.Join _ ->
-                        new EnrolReply.Refused("this is not done by " + name);
+                        new EnrolReply.Refused("this request is not supported by " + name);
             };
         } catch (IOException | GeneralSecurityException failed) {
             return new EnrolReply.Refused(name + ": " + failed.getMessage());
@@ -131,11 +128,11 @@ final class LocalMachine implements EnrolHandler {
             throws IOException, GeneralSecurityException {
         KeyPair pair = pendingKey;
         if (pair == null) {
-            return new EnrolReply.Refused(name + " has made no key to be certified");
+            return new EnrolReply.Refused(name + " has not generated a key for the certificate");
         }
         if (keeper.node().isPresent()) {
             return new EnrolReply.Refused(
-                    name + " runs a node already: aplomb cluster destroy " + name);
+                    name + " is already running a node; first run: aplomb cluster destroy " + name);
         }
         become(
                 ClusterIdentity.of(
@@ -156,7 +153,7 @@ final class LocalMachine implements EnrolHandler {
                         .generateCertificate(new ByteArrayInputStream(der));
     }
 
-    /** Becomes a node of a cluster; what was left of an older one is gone. */
+    /** Configures this machine as a node, after deleting the state of any previous cluster. */
     synchronized void become(ClusterIdentity identity, Membership membership) throws IOException {
         forget();
         identity.save(state.path());

@@ -6,19 +6,14 @@ import io.aplomb.api.platform.MachinePart;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a machine tells the others of itself.
- *
- * @param links of its node to the others
- * @param cluster as its node sees it; null where none runs, or nobody asked for it
- */
+/** Immutable status that a machine reports to the others. @param links its node's links to the other nodes @param cluster the cluster as its node sees it, or null if no node is running or it was not requested */
 record MachineStand(MachinePart machine, List<LinkPart> links, @Nullable ClusterPart cluster) {
-    /** Keeps a copy. */
+    /** Makes an immutable copy of the links. */
     MachineStand {
         links = List.copyOf(links);
     }
 
-    /** Of a machine that never answered. */
+    /** Returns the status of a machine that has never responded. */
     static MachineStand unknown(String name) {
         return new MachineStand(
                 new MachinePart(
@@ -27,7 +22,7 @@ record MachineStand(MachinePart machine, List<LinkPart> links, @Nullable Cluster
                 null);
     }
 
-    /** What was known last of a machine that does not answer now. */
+    /** Returns this status marked as unreachable. */
     MachineStand silent() {
         return new MachineStand(machine.silent(), List.of(), null);
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Words about this machine that pcs does not have. */
+/** The machine-level {@code cluster} subcommands that pcs does not have. */
 final class MachineWords {
     private static final Duration TOKEN_LIFE = Duration.ofHours(1);
 
@@ -29,10 +29,7 @@ final class MachineWords {
     private final Tool join;
     private final Tool events;
 
-    /**
-     * @param join what {@code cluster join} does
-     * @param events what {@code cluster events} does
-     */
+    /** Creates the commands. @param join the implementation of {@code cluster join} @param events the implementation of {@code cluster events} */
     MachineWords(
             StateDirectory state,
             NodeKeeper keeper,
@@ -66,18 +63,18 @@ final class MachineWords {
         }
         call.warn(
                 List.of(
-                        "It lets one machine in, within an hour. There: aplomb host auth NAME -p"
-                                + " TOKEN, or to join the cluster of this one: aplomb cluster join"
-                                + " NAME -p TOKEN"));
+                        "This token admits one machine and expires in an hour. On that"
+ + " machine, run aplomb host auth NAME -p TOKEN or, to join the cluster"
+ + " of this one, aplomb cluster join NAME -p TOKEN"));
         return 0;
     }
 
-    /** A majority is gone for good: what is left becomes a cluster of its own. */
+    /** Forms a cluster from the surviving nodes after the permanent loss of a majority. */
     private int recover(ToolCall call) throws CommandFailure {
         Arguments arguments = Arguments.of(call.words(), Set.of("--force"), Set.of());
         if (keeper.node().isPresent()) {
             throw CommandFailure.because(
-                    "the node runs here", "  stop it first: aplomb cluster stop --force");
+                    "the node is running on this machine", "  stop it first: aplomb cluster stop --force");
         }
         try {
             Membership known =
@@ -96,20 +93,20 @@ final class MachineWords {
             }
             if (survivors.isEmpty()) {
                 throw CommandFailure.because(
-                        "name the nodes that are left: aplomb cluster recover NODE... --force");
+                        "specify the surviving nodes: aplomb cluster recover NODE... --force");
             }
             if (!arguments.has("--force")) {
                 throw CommandFailure.because(
-                        "this makes a cluster of %s alone"
+                        "this will reduce the cluster to %s"
                                 .formatted(
                                         String.join(
                                                 ", ",
                                                 survivors.stream().map(Member::name).toList())),
-                        "  Be sure that every other node is off and stays off: what they have"
-                                + " agreed on since is lost, and their resources would run twice.",
-                        "  Of several nodes that are left, run it on the one that was there last:"
-                                + " what it knows is what the cluster knows from then on.",
-                        "  Then say it again with --force.");
+                        "  Make sure that every other node is off and stays off: changes that"
+ + " only they have are lost, and their resources could run twice.",
+                        "  If several nodes survive, run this on the one that was a member"
+ + " most recently: its state becomes the state of the cluster.",
+                        "  Then repeat the command with --force.");
             }
             Membership left =
                     new Membership(known.cluster(), known.id(), known.generation(), survivors);
@@ -117,8 +114,8 @@ final class MachineWords {
             call.print(
                     "Recovered; start it here: aplomb cluster start\n"
                             + (survivors.size() > 1
-                                    ? "Then on the others that are left; they begin anew and get"
-                                            + " their vote back.\n"
+                                    ? "Then start the other surviving nodes; they reinitialize and regain"
+ + " their vote.\n"
                                     : ""));
             return 0;
         } catch (IOException failed) {

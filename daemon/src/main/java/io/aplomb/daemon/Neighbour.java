@@ -14,21 +14,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Another machine as it was when it was asked last. It is asked on a thread of its own and on a
- * connection that stays, one question at a time, so that a machine that hangs costs no more than
- * that. Any thread.
- */
+/** Cached status of another machine. It is refreshed on a separate thread over a persistent connection, one request at a time, so that a hung machine ties up no more than that. Thread-safe. */
 final class Neighbour implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
-    /** People look once a second. */
+    /** Maximum age of a cached status. The console polls once per second. */
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Longer than a question and its answer take: who is silent for so long is not there. */
+    /** A machine whose last response is older than this counts as unreachable. It exceeds the request timeout. */
     private static final long PRESENT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final String name;
@@ -40,12 +36,12 @@ final class Neighbour implements AutoCloseable {
     private @Nullable CompletableFuture<Void> underWay;
     private volatile @Nullable EnrolChannel channel;
 
-    /** How a machine is reached. */
+    /** Means of reaching a machine. */
     interface Way {
-        /** A new connection to it; null where this machine does not know it. */
+        /** Opens a connection, or returns null if this machine does not know the other. */
         @Nullable EnrolChannel open() throws IOException, CommandFailure;
 
-        /** Asks through another machine. */
+        /** Sends a request through a third machine. */
         String relayed(List<String> question) throws IOException;
     }
 
@@ -55,13 +51,7 @@ final class Neighbour implements AutoCloseable {
         this.last = MachineStand.unknown(name);
     }
 
-    /**
-     * Has it asked, unless that is under way or was done just now.
-     *
-     * @param question what gives a {@link MachineStand}
-     * @return completes with the answer or the failure; at once for a machine that did not answer
-     *     last time, for which nobody is to wait
-     */
+    /** Refreshes the status, unless a refresh is in progress or has just finished. @param question the request that returns a {@link MachineStand} @return a future that completes when the refresh succeeds or fails, or immediately if the machine did not respond last time, so that callers do not wait for it */
     synchronized CompletableFuture<Void> ask(List<String> question) {
         CompletableFuture<Void> answer = underWay;
         if (answer == null) {
@@ -81,7 +71,7 @@ final class Neighbour implements AutoCloseable {
         try {
             answer = PlatformJson.read(answer(question), MachineStand.class);
         } catch (IOException | CommandFailure silent) {
-            LOG.debug("{} does not say how it stands: {}", name, silent.getMessage());
+            LOG.debug("cannot get the status of {}: {}", name, silent.getMessage());
         } finally {
             synchronized (this) {
                 asked = true;
@@ -94,7 +84,7 @@ final class Neighbour implements AutoCloseable {
         }
     }
 
-    /** On the connection that is there; on a new one where the other end has closed that. */
+    /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
     private String answer(List<String> question) throws IOException, CommandFailure {
         EnrolChannel known = channel;
         if (known != null) {
@@ -128,11 +118,11 @@ final class Neighbour implements AutoCloseable {
             case EnrolReply.Output output -> throw new IOException(output.errors());
             case EnrolReply.Refused refused -> throw new IOException(refused.reason());
             case EnrolReply.Status _, EnrolReply.Key _, EnrolReply.Done _ ->
-                    throw new IOException("an answer to another question");
+                    throw new IOException("unexpected reply type");
         };
     }
 
-    /** As it was last; marked where it does not answer any more. */
+    /** Returns the last known status, marked as unreachable if the machine no longer responds. */
     synchronized MachineStand stand() {
         boolean present = answers && System.nanoTime() - lastNs < PRESENT_NS;
         return present ? last : last.silent();

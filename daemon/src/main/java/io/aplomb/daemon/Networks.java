@@ -15,19 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The networks between the nodes: one more, one less, other addresses in one. The first network is
- * the store's, too, whose addresses are part of what a voter is: it stays.
- */
+/** Adds, removes and updates the networks between the nodes. The first network cannot be changed, because the store uses it and its addresses are part of each voter's identity. */
 final class Networks {
     private static final int MOST = 8;
 
-    /** The first octet of 127.0.0.0/8. */
+    /** The first byte of 127.0.0.0/8. */
     private static final byte LOOPBACK = 127;
 
     private Networks() {}
 
-    /** One network more; every node has to have an address in it. */
+    /** Returns the membership with an additional network, in which every node must have an address. */
     static Membership added(Membership membership, Map<String, String> addresses)
             throws CommandFailure {
         known(membership, addresses);
@@ -39,11 +36,11 @@ final class Networks {
         }
         if (!without.isEmpty()) {
             throw CommandFailure.because(
-                    "no address is given for %s: every node has to be in the new network"
+                    "no address is given for %s: every node must be on the new network"
                             .formatted(String.join(", ", without)));
         }
         if (count(membership) >= MOST) {
-            throw CommandFailure.because("there may be %d networks, and are".formatted(MOST));
+            throw CommandFailure.because("the maximum of %d networks has been reached".formatted(MOST));
         }
         List<Member> members = new ArrayList<>();
         for (Member member : membership.members()) {
@@ -54,7 +51,7 @@ final class Networks {
         return unambiguous(membership, members);
     }
 
-    /** Networks less; those behind them move up. */
+    /** Returns the membership without the given networks. Later networks are renumbered. */
     static Membership removed(Membership membership, List<Integer> links) throws CommandFailure {
         List<Integer> highestFirst = new ArrayList<>(links);
         highestFirst.sort(Collections.reverseOrder());
@@ -70,7 +67,7 @@ final class Networks {
         return unambiguous(membership, members);
     }
 
-    /** Other addresses of some nodes in a network. */
+    /** Returns the membership with new addresses for some nodes in one network. */
     static Membership updated(Membership membership, int link, Map<String, String> addresses)
             throws CommandFailure {
         known(membership, addresses);
@@ -107,18 +104,18 @@ final class Networks {
     private static void exists(Membership membership, int link) throws CommandFailure {
         if (link == 0) {
             throw CommandFailure.because(
-                    "network 0 carries what the cluster agrees on, and stays",
-                    "  for another one there take each node out and in again: aplomb cluster node"
-                            + " remove NAME, then aplomb cluster node add NAME addr=ADDRESS...");
+                    "network 0 carries the replicated store and cannot be changed",
+                    "  to replace it, remove and add each node again: aplomb cluster node"
+ + " remove NAME, then aplomb cluster node add NAME addr=ADDRESS...");
         }
         if (link >= count(membership)) {
             throw CommandFailure.because(
-                    "there is no network %d: they are 0 to %d"
+                    "there is no network %d: the networks are 0 to %d"
                             .formatted(link, count(membership) - 1));
         }
     }
 
-    /** Addresses, where names are among them. */
+    /** Resolves host names to IP addresses. */
     static List<String> resolved(List<String> given) throws CommandFailure {
         List<String> addresses = new ArrayList<>();
         for (String one : given) {
@@ -127,11 +124,7 @@ final class Networks {
         return addresses;
     }
 
-    /**
-     * The same, where all can reach each other by these addresses: a machine's own name often
-     * stands for an address that means every machine itself ({@code 127.0.1.1 name} in {@code
-     * /etc/hosts}).
-     */
+    /** Returns the membership after checking that its nodes can reach each other. A machine's own name often resolves to a loopback address ({@code 127.0.1.1 name} in {@code /etc/hosts}). */
     static Membership reachable(Membership membership) throws CommandFailure {
         Optional<String> refusal = membership.refusal();
         if (refusal.isPresent()) {
@@ -142,9 +135,9 @@ final class Networks {
         if (!own.isEmpty() && own.size() < membership.members().size()) {
             Member first = own.getFirst();
             throw CommandFailure.because(
-                    "%s stands for %s here, where no other machine reaches it"
+                    "%s resolves to %s here, which other machines cannot reach"
                             .formatted(first.name(), first.addresses().getFirst()),
-                    "  give its address: %s addr=ADDRESS, or put it right in /etc/hosts"
+                    "  specify its address: %s addr=ADDRESS, or correct /etc/hosts"
                             .formatted(first.name()));
         }
         return membership;
@@ -187,7 +180,7 @@ final class Networks {
             for (String address : member.addresses()) {
                 if (!seen.add(address + ' ' + member.linkPort())) {
                     throw CommandFailure.because(
-                            "the address %s is there twice".formatted(address));
+                            "the address %s is used twice".formatted(address));
                 }
             }
         }

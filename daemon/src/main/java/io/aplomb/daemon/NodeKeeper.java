@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and stops this machine's node. Safe for many threads; one change at a time. */
+/** Starts and stops this machine's node. Thread-safe; changes are serialized. */
 public final class NodeKeeper {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
@@ -24,24 +24,20 @@ public final class NodeKeeper {
         this.nodes = nodes;
     }
 
-    /** The node, while it runs. */
+    /** Returns the node, or empty if it is not running. */
     public Optional<ClusterNode> node() {
         return Optional.ofNullable(running);
     }
 
-    /** Starts it; nothing to do where it runs. */
+    /** Starts the node unless it is already running. */
     public synchronized void start() throws IOException {
         if (running == null) {
             running = nodes.start(state.path());
-            LOG.info("the node {} runs", node().map(ClusterNode::self).orElse(""));
+            LOG.info("node {} is running", node().map(ClusterNode::self).orElse(""));
         }
     }
 
-    /**
-     * Stops it.
-     *
-     * @return whether it left in order; so where it did not run
-     */
+    /** Stops the node. @return true if it left gracefully or was not running */
     public synchronized boolean stop(Duration limit) {
         ClusterNode node = running;
         if (node == null) {
@@ -49,16 +45,16 @@ public final class NodeKeeper {
         }
         boolean inOrder = node.stop(limit);
         running = null;
-        LOG.info("the node {} has left{}", node.self(), inOrder ? "" : ", not in order");
+        LOG.info("node {} has left{}", node.self(), inOrder ? "" : ", not gracefully");
         return inOrder;
     }
 
-    /** Whether the node starts with the daemon. */
+    /** Returns whether the node starts with the daemon. */
     public boolean isEnabled() {
         return Files.exists(state.enabled());
     }
 
-    /** Has the node start with the daemon, or not. */
+    /** Sets whether the node starts with the daemon. */
     public synchronized void enable(boolean enabled) throws IOException {
         if (!enabled) {
             boolean _ = Files.deleteIfExists(state.enabled());

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The way to other machines: who is known, who becomes known, and what they are asked. */
+/** Client for other machines: maintains the known hosts, authenticates new ones and sends requests. */
 final class OtherMachines {
-    /** A node that leaves lets its resources go elsewhere first. */
+    /** Request timeout. It allows a stopping node to move its resources first. */
     private static final Duration LIMIT = Duration.ofSeconds(100);
 
     private final EnrolClient client;
@@ -34,11 +34,7 @@ final class OtherMachines {
         this.known = new KnownHosts(state);
     }
 
-    /**
-     * Makes a machine known; nothing to do where it is.
-     *
-     * @param given a token; asked for where there is none anywhere
-     */
+    /** Authenticates a host, unless it is already known and no token is given. @param given a token; if none is given or configured, the user is prompted */
     void authenticate(String host, List<String> addresses, Optional<String> given, ToolCall call)
             throws CommandFailure {
         try {
@@ -51,7 +47,7 @@ final class OtherMachines {
         }
     }
 
-    /** The same, and the connection that it was done on, which the caller closes. */
+    /** Authenticates a host and returns the connection, which the caller must close. */
     EnrolChannel authenticated(
             String host, List<String> addresses, Optional<String> given, ToolCall call)
             throws CommandFailure {
@@ -61,15 +57,15 @@ final class OtherMachines {
                 token =
                         call.caller()
                                 .ask(
-                                        "Token of %s (made there by: aplomb cluster token): "
+                                        "Token of %s (create it there with: aplomb cluster token): "
                                                 .formatted(host),
                                         true);
             }
             if (token.isEmpty() || token.get().isBlank()) {
                 throw CommandFailure.because(
                         "%s is not known, and there is no token for it".formatted(host),
-                        "  make one there: aplomb cluster token",
-                        "  and give it here: aplomb host auth %s -p TOKEN".formatted(host));
+                        "  create one there: aplomb cluster token",
+                        "  and pass it here: aplomb host auth %s -p TOKEN".formatted(host));
             }
             return client.authenticate(host, at(host, addresses), token.get().strip());
         } catch (IOException failed) {
@@ -77,7 +73,7 @@ final class OtherMachines {
         }
     }
 
-    /** Trusts a machine no longer. */
+    /** Removes a host from the known hosts. */
     void forget(String host) throws CommandFailure {
         try {
             if (!known.remove(host)) {
@@ -88,7 +84,7 @@ final class OtherMachines {
         }
     }
 
-    /** Fingerprints of those that are known, by name. */
+    /** Returns the fingerprints of the known hosts by name. */
     Map<String, String> fingerprints() throws CommandFailure {
         try {
             return known.all();
@@ -97,7 +93,7 @@ final class OtherMachines {
         }
     }
 
-    /** All that are known. */
+    /** Returns the names of the known hosts. */
     List<String> names() throws CommandFailure {
         try {
             return List.copyOf(known.all().keySet());
@@ -106,7 +102,7 @@ final class OtherMachines {
         }
     }
 
-    /** A connection to a machine that is known. */
+    /** Connects to a known host. */
     EnrolChannel connect(String host, List<String> addresses) throws CommandFailure {
         try {
             return client.connect(host, at(host, addresses));
@@ -115,7 +111,7 @@ final class OtherMachines {
         }
     }
 
-    /** Asks on a connection; a refusal is a failure. */
+    /** Sends a request on a connection and converts a refusal into a failure. */
     static EnrolReply ask(EnrolChannel channel, EnrolRequest request) throws CommandFailure {
         try {
             EnrolReply reply = channel.ask(request, LIMIT);
@@ -128,7 +124,7 @@ final class OtherMachines {
         }
     }
 
-    /** Asks one thing. */
+    /** Sends a single request on a new connection. */
     EnrolReply ask(String host, List<String> addresses, EnrolRequest request)
             throws CommandFailure {
         try (EnrolChannel channel = connect(host, addresses)) {
@@ -153,10 +149,10 @@ final class OtherMachines {
             case UnknownHostException _ ->
                     CommandFailure.because(
                             "the name '%s' cannot be resolved".formatted(host),
-                            "  give its address: %s addr=ADDRESS".formatted(host));
+                            "  specify its address: %s addr=ADDRESS".formatted(host));
             case java.net.ConnectException _ ->
                     CommandFailure.because(
-                            "%s: no daemon answers there: %s".formatted(host, failed.getMessage()),
+                            "%s: no daemon is listening there: %s".formatted(host, failed.getMessage()),
                             "  start it there: systemctl start aplomb-cluster, or: aplomb daemon");
             default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
         };

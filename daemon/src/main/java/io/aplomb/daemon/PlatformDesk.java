@@ -35,31 +35,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What the console asks of all machines, through the daemon of one: the picture of the platform,
- * and whatever a {@link MachineServices} answers. Machines that this one does not know are asked
- * through one that does. Any thread.
- */
+/** Routes console requests through this daemon to all machines: requests for the platform snapshot, and those that {@link MachineServices} serves. A machine that this one does not know is reached through one that does. Thread-safe. */
 final class PlatformDesk implements AutoCloseable {
 
-    /** The word at the admin socket that leads here. */
+    /** The program name on the admin socket that selects this router. */
     static final String NAME = "machines";
 
     private static final String PICTURE = "picture";
     private static final String ASK = "ask";
 
-    /** Have this command of pcs carried out for that person, where the configuration is. */
+    /** Request to run a pcs command on behalf of a user, on a node that has the configuration. */
     private static final String DEED = "deed";
 
-    /** Between machines: how do you stand? With {@link #PICTURE} the cluster, too. */
+    /** Request between machines for a status report. With {@link #PICTURE}, it includes the cluster. */
     private static final String STAND = "stand";
 
-    /** Between machines: ask that one for me. */
+    /** Request between machines to forward a request to a third machine. */
     private static final String RELAY = "relay";
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
-    /** For all machines together; who needs longer is shown as it was. */
+    /** Time to wait for all machines together. A slower one is shown with its previous status. */
     private static final long PATIENCE_MS = 700;
 
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -92,10 +88,7 @@ final class PlatformDesk implements AutoCloseable {
         this.clock = clock;
     }
 
-    /**
-     * For a person's console: {@code picture}, {@code ask MACHINE WORD...}, or {@code deed AUTHOR
-     * WORD...}.
-     */
+    /** Serves a console request: {@code picture}, {@code ask MACHINE ARGUMENT...} or {@code deed AUTHOR ARGUMENT...}. */
     int carryOut(Caller caller) {
         List<String> words = caller.request().words();
         try {
@@ -106,7 +99,7 @@ final class PlatformDesk implements AutoCloseable {
                                 case PICTURE -> PlatformJson.write(picture());
                                 case ASK -> passOn(words.get(2), words.subList(3, words.size()));
                                 case DEED -> deed(words.subList(1, words.size()));
-                                default -> throw new IOException("no such question: " + asked);
+                                default -> throw new IOException("unknown request: " + asked);
                             });
             return 0;
         } catch (IOException failed) {
@@ -115,7 +108,7 @@ final class PlatformDesk implements AutoCloseable {
         }
     }
 
-    /** The picture after an action shows it: the next action may name what this one added. */
+    /** Forwards a request. An action invalidates the cached snapshot, because the next action may refer to something that this one added. */
     private String passOn(String name, List<String> question) throws IOException {
         String answer = ask(name, question);
         if (question.indexOf(MachineServices.ACT) == 0) {
@@ -126,7 +119,7 @@ final class PlatformDesk implements AutoCloseable {
         return answer;
     }
 
-    /** For another machine. */
+    /** Serves a request from another machine. */
     EnrolReply answer(List<String> words) {
         try {
             return new EnrolReply.Output(0, answered(words), "");
@@ -153,7 +146,7 @@ final class PlatformDesk implements AutoCloseable {
         };
     }
 
-    /** A witness votes, but has no configuration that could be changed: a node does it. */
+    /** Runs a pcs command. A witness has no configuration to change, so it forwards the command to a full node. */
     private String deed(List<String> words) throws IOException {
         if (!isWitness(membership())) {
             return carriedOut(words);
@@ -168,7 +161,7 @@ final class PlatformDesk implements AutoCloseable {
                                 .orElseThrow(
                                         () ->
                                                 new IOException(
-                                                        "%s is a witness, and no node answers that could do it"
+                                                        "%s is a witness, and no node that could run the command is reachable"
                                                                 .formatted(self)));
         return ask(node, words);
     }
@@ -180,7 +173,7 @@ final class PlatformDesk implements AutoCloseable {
                 .isPresent();
     }
 
-    /** As if the person had asked here. */
+    /** Runs a pcs command through the local admin socket as the requesting user. */
     private String carriedOut(List<String> words) throws IOException {
         List<String> command = new ArrayList<>(List.of("pcs"));
         command.addAll(words.subList(2, words.size()));
@@ -234,7 +227,7 @@ final class PlatformDesk implements AutoCloseable {
             CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                     .get(PATIENCE_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException late) {
-            LOG.debug("a machine is late: {}", late.toString());
+            LOG.debug("a machine did not respond in time: {}", late.toString());
         } catch (InterruptedException gone) {
             Thread.currentThread().interrupt();
         }
@@ -267,7 +260,7 @@ final class PlatformDesk implements AutoCloseable {
                 });
     }
 
-    /** Who belongs to the cluster no more is asked no more. */
+    /** Closes the connections to machines that are no longer members. */
     private void forget(List<Member> members) {
         List<String> names = members.stream().map(Member::name).toList();
         for (String name : List.copyOf(neighbours.keySet())) {
@@ -284,7 +277,7 @@ final class PlatformDesk implements AutoCloseable {
                 .orElseThrow(
                         () ->
                                 new IOException(
-                                        "'%s' is no machine of this cluster".formatted(name)));
+                                        "'%s' is not a machine of this cluster".formatted(name)));
     }
 
     private String ask(String name, List<String> question) throws IOException {
@@ -308,19 +301,20 @@ final class PlatformDesk implements AutoCloseable {
             throw new IOException(
                     reply instanceof EnrolReply.Output output
                             ? output.errors()
-                            : name + " gave an answer to another question");
+                            : name + " sent an unexpected reply type");
         } catch (CommandFailure failure) {
             throw new IOException(failure.getMessage(), failure);
         }
     }
 
-    /** The machines that were set up from one of them know that one, not each other. */
+    /** Sends a request through another member. Machines that were set up from one machine may know only that one. */
     private String relayed(String name, List<String> question) throws IOException {
         List<String> words = new ArrayList<>(List.of(RELAY, name));
         words.addAll(question);
         IOException failure =
                 new IOException(
-                        "%s is not known here, and to no machine that answers: aplomb host auth %s"
+                        ("%s is not known to this machine or to any reachable one: run aplomb"
+ + " host auth %s")
                                 .formatted(name, name));
         for (Member member : membership().map(Membership::members).orElse(List.of())) {
             String way = member.name();
@@ -330,7 +324,7 @@ final class PlatformDesk implements AutoCloseable {
                 }
             } catch (IOException | CommandFailure refused) {
                 failure.addSuppressed(refused);
-                LOG.debug("{} cannot be asked through {}", name, way);
+                LOG.debug("cannot reach {} through {}", name, way);
             }
         }
         throw failure;
@@ -342,7 +336,7 @@ final class PlatformDesk implements AutoCloseable {
                 neighbour.close();
             }
         } catch (IOException gone) {
-            LOG.debug("a connection had ended: {}", gone.getMessage());
+            LOG.debug("a connection was already closed: {}", gone.getMessage());
         }
     }
 

@@ -14,18 +14,12 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One picture of what all machines tell. Pure. */
+/** Merges the reports of all machines into one platform snapshot. */
 final class PlatformPicture {
 
     private PlatformPicture() {}
 
-    /**
-     * The cluster is as this machine sees it; where its node does not run or is a witness, as the
-     * first of the others does.
-     *
-     * @param membership null where this machine belongs to no cluster
-     * @param stands this machine's first
-     */
+    /** Builds the snapshot. The cluster status is that of this machine or, if its node is not running or is a witness, that of the first other machine that has one. @param membership null if this machine is not in a cluster @param stands the reports, with this machine's first */
     static Picture of(
             long atMs, String self, @Nullable Membership membership, List<MachineStand> stands) {
         return new Picture(
@@ -47,10 +41,10 @@ final class PlatformPicture {
                         () ->
                                 ClusterParts.silent(
                                         membership.members(),
-                                        "the node of %s does not run: start it".formatted(self)));
+                                        "the node on %s is not running: start it".formatted(self)));
     }
 
-    /** It votes, but has no configuration: all that runs is foreign to it. */
+    /** Returns whether a report is from a witness, which has no configuration and so cannot describe the resources. */
     private static boolean isWitness(MachineStand stand, Membership membership) {
         return membership
                 .find(stand.machine().name())
@@ -58,7 +52,7 @@ final class PlatformPicture {
                 .isPresent();
     }
 
-    /** Each node knows its own links best. */
+    /** Replaces each node's links with those from its own report. */
     private static ClusterPart linked(ClusterPart cluster, List<MachineStand> stands) {
         Map<String, List<LinkPart>> links =
                 stands.stream()

@@ -6,20 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/**
- * Whether systemd starts the daemon with the machine: by a link, as {@code systemctl enable} sets.
- */
+/** Detects whether systemd starts the daemon at boot, from the symbolic link that {@code systemctl enable} creates. */
 final class UnitLinks {
-    /** Where they are. */
+    /** The directory that contains the links. */
     static final Path SYSTEM = Path.of("/etc/systemd/system");
 
     private static final String UNIT = "aplomb-cluster.service";
 
     private UnitLinks() {}
 
-    /**
-     * @param units {@link #SYSTEM} but in tests
-     */
+    /** Returns whether the daemon's unit is enabled. @param units {@link #SYSTEM}, except in tests */
     static boolean areThere(Path units) {
         try (DirectoryStream<Path> wants = Files.newDirectoryStream(units, "*.wants")) {
             for (Path folder : wants) {

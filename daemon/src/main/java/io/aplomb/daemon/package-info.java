@@ -1,4 +1,4 @@
-/** The daemon of a machine: it keeps the node running and answers at the admin socket. */
+/** The cluster daemon of a machine, which runs the node and serves the admin socket. */
 @NullMarked
 package io.aplomb.daemon;
 

@@ -24,10 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/**
- * A node whose cluster agrees with itself at once: the state machine is the real one, the rest is
- * what a test says.
- */
+/** Fake node that commits every command immediately. It uses the real state machine; the test controls everything else. */
 public final class FakeNode implements ClusterNode {
     private final List<Consumer<NodeEvent>> listeners = new CopyOnWriteArrayList<>();
     private final List<Command> submitted = new ArrayList<>();
@@ -38,7 +35,7 @@ public final class FakeNode implements ClusterNode {
     private int waits;
     private AgentRun agentRun = new AgentRun(0, false, "", "", "");
 
-    /** One of two nodes, which both are there. */
+    /** Creates one node of a two-node cluster in which both are up. */
     public FakeNode() {
         state =
                 ClusterState.initial(
@@ -58,7 +55,7 @@ public final class FakeNode implements ClusterNode {
                 """);
     }
 
-    /** Gives the cluster these resources. */
+    /** Configures the cluster with the given resources. */
     public void configure(String resources) {
         Element parsed =
                 CibReader.read(
@@ -86,39 +83,39 @@ public final class FakeNode implements ClusterNode {
                 name, number, name + "-id", Member.Kind.VOTER, List.of(address), 5405, 5406);
     }
 
-    /** Changes the state as the cluster itself would. */
+    /** Applies a command as if the cluster had issued it. */
     public Reply apply(Command command) {
         StateMachine.Applied applied = StateMachine.apply(state, command);
         state = applied.state();
         return applied.reply();
     }
 
-    /** From now on there is no majority. */
+    /** Simulates the loss of quorum. */
     public void losesQuorum(String why) {
         lackOfQuorum = Optional.of(why);
     }
 
-    /** From now on the cluster is never idle. */
+    /** Makes the cluster never become idle. */
     public void staysBusy() {
         idle = false;
     }
 
-    /** How often it was waited until the cluster is idle. */
+    /** Returns how often a caller waited for the cluster to become idle. */
     public int waits() {
         return waits;
     }
 
-    /** What agents answer from now on. */
+    /** Sets the result of subsequent agent runs. */
     public void answers(AgentRun run) {
         agentRun = run;
     }
 
-    /** Commands that were submitted. */
+    /** Returns the submitted commands. */
     public List<Command> submitted() {
         return submitted;
     }
 
-    /** Agents that were called. */
+    /** Returns the debug requests received. */
     public List<AgentCall> debugged() {
         return debugged;
     }
@@ -217,7 +214,7 @@ public final class FakeNode implements ClusterNode {
         return () -> listeners.remove(listener);
     }
 
-    /** Tells everybody who listens. */
+    /** Delivers an event to all subscribers. */
     public void happens(NodeEvent event) {
         listeners.forEach(listener -> listener.accept(event));
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Words typed, to a daemon with a node and back. */
+/** Tests the cluster commands end to end, from the command line through a daemon with a fake node. */
 @Timeout(60)
 class HandsTest {
     private final FakeNode node = new FakeNode();
@@ -82,10 +82,10 @@ class HandsTest {
             node.losesQuorum("only node1 of 3 voters is there");
             assertThat(pcs("cluster", "cib")).isZero();
             assertThat(said(out)).isEqualTo(before);
-            assertThat(said(err)).contains("Warning: the cluster does not answer");
+            assertThat(said(err)).contains("Warning: the cluster does not respond");
             err.reset();
             assertThat(pcs("config", "history")).isZero();
-            assertThat(said(err)).contains("Warning: the cluster does not answer");
+            assertThat(said(err)).contains("Warning: the cluster does not respond");
         }
     }
 

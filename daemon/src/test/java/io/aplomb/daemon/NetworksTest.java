@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** One network more, one less, other addresses in one. */
+/** Tests adding, removing and updating the networks between nodes. */
 class NetworksTest {
     private static Member member(int number, String... addresses) {
         return new Member(
@@ -43,7 +43,7 @@ class NetworksTest {
         refused(() -> Networks.added(ONE, Map.of("n3", "10.1.0.1")), "'n3' does not belong");
         refused(
                 () -> Networks.added(ONE, Map.of("n1", "10.1.0.1", "n2", "10.0.0.1")),
-                "10.0.0.1 is there twice");
+                "10.0.0.1 is used twice");
     }
 
     @Test
@@ -53,7 +53,7 @@ class NetworksTest {
                 .isEqualTo(
                         of(member(1, "10.0.0.1", "10.2.0.1"), member(2, "10.0.0.2", "10.2.0.2")));
         refused(() -> Networks.removed(THREE, List.of(0)), "network 0");
-        refused(() -> Networks.removed(THREE, List.of(3)), "they are 0 to 2");
+        refused(() -> Networks.removed(THREE, List.of(3)), "the networks are 0 to 2");
     }
 
     @Test
@@ -69,7 +69,7 @@ class NetworksTest {
                 .containsExactly("127.0.0.1", "10.0.0.1");
         refused(
                 () -> Networks.reachable(of(member(1, "127.0.1.1"), member(2, "10.0.0.2"))),
-                "n1 stands for 127.0.1.1");
+                "n1 resolves to 127.0.1.1");
         Membership here = of(member(1, "127.0.0.1"), member(2, "127.0.0.2"));
         assertThat(Networks.reachable(here)).isEqualTo(here);
     }

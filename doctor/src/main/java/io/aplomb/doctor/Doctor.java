@@ -19,10 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Examines machines. Each one examines itself and hands on a {@link Report} in the language that it
- * was asked in; who asked compares them.
- */
+/** Diagnoses machines. Each machine examines itself and returns a {@link Report} in the requested language; the requester compares the reports. */
 public final class Doctor {
     private static final Gson GSON = new Gson();
 
@@ -30,42 +27,33 @@ public final class Doctor {
     private final DoctorWords words;
     private final boolean french;
 
-    /**
-     * For this machine.
-     *
-     * @param gatherer asks it
-     */
+    /** @param gatherer collects the facts of this machine */
     public Doctor(FactGatherer gatherer, boolean french) {
         this.gatherer = gatherer;
         this.words = new DoctorWords(french);
         this.french = french;
     }
 
-    /** What a machine says of itself. */
+    /** A machine's summary and its findings about itself. */
     record Report(Card card, List<Finding> findings) {}
 
-    /** What came of asking another machine. */
+    /** The result of asking another machine for its report. */
     public sealed interface Answer {
-        /** Who was asked. */
+        /** Returns the name of the machine. */
         String machine();
 
-        /**
-         * It has examined itself.
-         *
-         * @param report a line of {@link Doctor#report}
-         * @param receivedMs the clock here when it came
-         */
+        /** The machine returned its report. @param report a line from {@link Doctor#report} @param receivedMs the local time of arrival */
         record Examined(String machine, String report, long askedMs, long receivedMs)
                 implements Answer {}
 
-        /** It does not answer, for a reason. */
+        /** The machine did not respond. */
         record Silent(String machine, String reason) implements Answer {}
 
-        /** It is still at it. */
+        /** The machine has not finished yet. */
         record Busy(String machine) implements Answer {}
     }
 
-    /** This machine's report for others, a line of JSON. */
+    /** Returns this machine's report as one line of JSON. */
     public String report(Optional<Element> base) {
         return GSON.toJson(examined(base));
     }
@@ -79,11 +67,7 @@ public final class Doctor {
         return new Report(facts.card(), findings);
     }
 
-    /**
-     * What is found on this machine and on others, this one first.
-     *
-     * @param base of the cluster that runs here; empty for none
-     */
+    /** Returns the findings for this machine, followed by those for the others. @param base the CIB of the local cluster; empty if there is none */
     List<Finding> platform(Optional<Element> base, List<Answer> others) {
         Report here = examined(base);
         List<Finding> all = new ArrayList<>(orHealthy(here.card().machine(), here.findings()));
@@ -93,7 +77,7 @@ public final class Doctor {
         return all;
     }
 
-    /** The same of what machines have answered; all are compared with the first that has. */
+    /** Returns the findings for the given responses, comparing every machine with the first that returned a report. */
     List<Finding> platform(List<Answer> answers) {
         Optional<Card> first =
                 answers.stream()
@@ -130,7 +114,7 @@ public final class Doctor {
                 machine, all.stream().sorted(Comparator.comparingInt(Doctor::rank)).toList());
     }
 
-    /** Empty for none, and for one of another version that cannot be read here. */
+    /** Parses the report in a response; empty if there is none, or it comes from an incompatible version. */
     private static Optional<Report> report(Answer answer) {
         try {
             return answer instanceof Answer.Examined examined
@@ -151,12 +135,12 @@ public final class Doctor {
         };
     }
 
-    /** From bad to good. */
+    /** Returns the sort key, most severe first. */
     private static int rank(Finding finding) {
         return Problem.Severity.valueOf(finding.severity().toUpperCase(Locale.ROOT)).ordinal();
     }
 
-    /** What is found in configurations alone. */
+    /** Returns the findings for configuration files alone. */
     List<Finding> files(Configurations configurations) {
         String name = words.raw("files");
         return orHealthy(
@@ -169,7 +153,7 @@ public final class Doctor {
                                 french)));
     }
 
-    /** In words. */
+    /** Localizes the detected problems. */
     private List<Finding> findings(String machine, List<Found> found) {
         return found.stream().map(each -> words.finding(machine, each)).toList();
     }

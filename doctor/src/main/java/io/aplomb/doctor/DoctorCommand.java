@@ -15,9 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb doctor [--json] [--fix] [--lang en|fr] [FILE...]}. */
+/** The command {@code aplomb doctor [--json] [--fix] [--lang en|fr] [FILE...]}. */
 public final class DoctorCommand {
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "doctor";
 
     private static final String JSON = "--json";
@@ -33,11 +33,7 @@ public final class DoctorCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * Where it asks and prints.
-     *
-     * @param remedy for {@code --fix}
-     */
+    /** @param remedy implements {@code --fix} */
     public DoctorCommand(
             Map<String, String> environment,
             HouseDoctor doctor,
@@ -53,22 +49,22 @@ public final class DoctorCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "Says what would take the service down, and what to do: of this machine and"
-                                + " all others of its cluster, or of configurations that you name. The"
-                                + " exit code is 1 where there is an error.");
-        command.addOption(Options.flag(JSON, "For programs."));
+                        "Reports problems that could take the service down, and how to fix"
+ + " them, for this machine and its cluster or for the given"
+ + " configuration files. The exit code is 1 if there is an error.");
+        command.addOption(Options.flag(JSON, "Print JSON."));
         command.addOption(
                 Options.flag(
                         FIX,
-                        "First shows which settings of this machine 'aplomb system apply' would"
-                                + " put right, asks, and does it. 'aplomb system undo' takes it"
-                                + " back."));
-        command.addOption(Options.flag(YES, "With --fix: does it without asking."));
+                        "First shows which settings of this machine 'aplomb system apply'"
+ + " would correct, asks for confirmation, and applies them. 'aplomb"
+ + " system undo' reverts them."));
+        command.addOption(Options.flag(YES, "With --fix: do not ask for confirmation."));
         command.addOption(SpokenLanguage.option());
         command.addPositional(
                 PositionalParamSpec.builder()
@@ -78,14 +74,13 @@ public final class DoctorCommand {
                         .auxiliaryTypes(Path.class)
                         .paramLabel("FILE")
                         .description(
-                                "Only these: haproxy.cfg, keepalived.conf, a cluster's XML, a"
-                                        + " script of pcs commands. Give those of all machines"
-                                        + " together.")
+                                "Check only these files: haproxy.cfg, keepalived.conf, a cluster's"
+ + " XML, a script of pcs commands. Pass those of all machines together.")
                         .build());
         return command;
     }
 
-    /** Examines and tells. */
+    /** Runs the checks and prints the findings. Returns 1 if there is an error. */
     public int run(ParseResult command) {
         Optional<String> language = SpokenLanguage.asked(command);
         Optional<String> wrong = language.flatMap(SpokenLanguage::problem);

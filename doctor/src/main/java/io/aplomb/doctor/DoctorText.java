@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Findings for people: by machine, the worst first, each with what to do. */
+/** Formats findings as text, grouped by machine, most severe first, each with its fix. */
 final class DoctorText {
     private static final String INDENT = "  ";
 

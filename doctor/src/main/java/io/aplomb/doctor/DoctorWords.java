@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the doctor says, in one language. */
+/** The doctor's messages in one language. */
 final class DoctorWords {
     private static final Pattern VALUE = Pattern.compile("\\{(\\w+)}");
 
@@ -31,7 +31,7 @@ final class DoctorWords {
         }
     }
 
-    /** A text with its values; all that it names must be there. */
+    /** Formats a message. Every placeholder must have a value. */
     String say(String name, Map<String, String> values) {
         return VALUE.matcher(raw(name))
                 .replaceAll(
@@ -42,12 +42,12 @@ final class DoctorWords {
                                                 () -> name + " needs " + value.group(1))));
     }
 
-    /** A text with the names of its values in braces. */
+    /** Returns a message template, with placeholders in braces. */
     String raw(String name) {
         return Objects.requireNonNull(texts.getProperty(name), name);
     }
 
-    /** What is told of a problem on a machine. */
+    /** Returns the localized finding for a problem on a machine. */
     Finding finding(String machine, Found found) {
         return new Finding(
                 machine,

@@ -15,12 +15,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The doctor of this machine: answers the console, other machines and the command line. Any thread;
- * takes some seconds.
- */
+/** Runs the doctor on this machine for the console, other machines and the command line. Thread-safe; a run takes several seconds. */
 public final class HouseDoctor {
-    /** The name of the service by which other machines ask this one. */
+    /** The name of the RPC service that other machines call. */
     public static final String SERVICE = "doctor";
 
     private static final String FRENCH = "fr";
@@ -31,30 +28,25 @@ public final class HouseDoctor {
     private final String machine;
     private final FactGatherer gatherer;
 
-    /**
-     * For the machine of an environment.
-     *
-     * @param machine its name in the cluster
-     * @param version of this program
-     */
+    /** @param machine this machine's name in the cluster @param version the Aplomb version */
     public HouseDoctor(Map<String, String> environment, String machine, String version) {
         this.environment = Map.copyOf(environment);
         this.machine = machine;
         this.gatherer = new FactGatherer(machine, version, StateDirectory.of(environment).path());
     }
 
-    /** What is asked of a machine. */
+    /** Returns the request for a machine's report. */
     public static List<String> question(boolean french) {
         return List.of(SERVICE, french ? FRENCH : ENGLISH);
     }
 
-    /** Answers that question; its words without the name of the service. */
+    /** Handles that request, given without the service name. */
     public String answer(List<String> words) {
         return new Doctor(gatherer, words.contains(FRENCH))
                 .report(RunningCluster.base(environment));
     }
 
-    /** What machines have answered, as JSON: the array that {@code aplomb doctor --json} prints. */
+    /** Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints. */
     public String json(List<Doctor.Answer> answers, boolean french) {
         return json(new Doctor(gatherer, french).platform(answers));
     }
@@ -68,7 +60,7 @@ public final class HouseDoctor {
                 .platform(RunningCluster.base(environment), Rounds.make(others, french));
     }
 
-    /** What is found in files alone, wherever they are to be in force. */
+    /** Checks configuration files alone, independently of the machine they are meant for. */
     List<Finding> files(List<Path> files, boolean french) throws IOException, UnknownFileException {
         Configurations read =
                 ConfigurationReader.ofMachine(machine, false)

@@ -3,10 +3,10 @@ package io.aplomb.doctor;
 import java.io.IOException;
 import java.util.List;
 
-/** The other machines of the platform, as whoever knows the way asks them. Any thread. */
+/** RPC access to the other machines of the platform. Thread-safe. */
 public interface Machines {
 
-    /** A platform of one machine. */
+    /** For a platform that consists of one machine. */
     Machines NONE =
             new Machines() {
                 @Override
@@ -16,18 +16,13 @@ public interface Machines {
 
                 @Override
                 public String ask(String machine, List<String> question) throws IOException {
-                    throw new IOException("this machine belongs to no cluster that runs");
+                    throw new IOException("this machine is not part of a running cluster");
                 }
             };
 
-    /** All but this one. */
+    /** Returns the names of all machines except this one. */
     List<String> names() throws IOException;
 
-    /**
-     * Asks one, and waits for the answer.
-     *
-     * @param question the name of a service, then its words
-     * @throws IOException why there is none, for a person
-     */
+    /** Sends a request to a machine and waits for the response. @param question the service name, followed by its arguments @throws IOException with a message for the operator */
     String ask(String machine, List<String> question) throws IOException;
 }

@@ -1,14 +1,9 @@
 package io.aplomb.doctor;
 
-/** What puts the settings of this machine right. */
+/** Corrects this machine's operating system settings for {@code aplomb doctor --fix}. */
 @FunctionalInterface
 public interface Remedy {
 
-    /**
-     * Shows a person what it would change, and does it if he agrees.
-     *
-     * @param agreed whether he has done so already
-     * @return false where the machine refused it; why was said
-     */
+    /** Shows the planned changes and applies them if the operator confirms. @param agreed whether the operator has already confirmed @return false if the changes could not be applied; the reason has been printed */
     boolean offer(boolean agreed);
 }

@@ -11,9 +11,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Has all other machines examine themselves, at the same time. */
+/** Requests the doctor's report from all other machines in parallel. */
 final class Rounds {
-    /** A machine listens for adverts, resolves names and writes to its disk; a sick one is slow. */
+    /** An examination listens for adverts, resolves names and writes to disk, all of which is slow on an unhealthy machine. */
     private static final long PATIENCE_S = 30;
 
     private Rounds() {}

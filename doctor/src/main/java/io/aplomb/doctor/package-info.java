@@ -1,4 +1,4 @@
-/** {@code aplomb doctor}: what would take the service down, and what to do about it. */
+/** {@code aplomb doctor}, which reports problems that could take the service down and how to fix them. */
 @NullMarked
 package io.aplomb.doctor;
 

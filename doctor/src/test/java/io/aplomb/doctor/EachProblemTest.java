@@ -17,16 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For each problem there is a machine that has it, and one that has not. */
+/** Tests each problem with one machine that has it and one that does not. */
 final class EachProblemTest {
     @TempDir private Path folder;
 
-    /**
-     * Two machines that differ in one thing.
-     *
-     * @param sick what is found where it is wrong
-     * @param well what is found where it is right
-     */
+    /** Two machines that differ in one respect. @param sick the findings for the faulty one @param well the findings for the healthy one */
     record Case(List<Found> sick, List<Found> well) {}
 
     private Map<Problem, Case> cases() {

@@ -42,7 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Machines that have a problem, and their neighbours that have not. */
+/** For each problem, a machine that has it and a similar one that does not. */
 final class ProblemCases {
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
     private static final long NOW_MS = NOW.toInstant().toEpochMilli();
@@ -158,7 +158,7 @@ final class ProblemCases {
         add(
                 Problem.DISK_LOW,
                 disk(100 * GIB, 900 * MIB, false, 1),
-                // a small one that is half empty
+                // A small disk that is half empty.
                 disk(GIB, 500 * MIB, false, 1));
         add(Problem.DISK_READ_ONLY, disk(GIB, GIB, true, -1), disk(GIB, GIB, false, -1));
         add(Problem.DISK_SLOW, disk(GIB, GIB, false, 80), disk(GIB, GIB, false, 5));
@@ -195,7 +195,7 @@ final class ProblemCases {
                 Problem.RIVAL_RUNS,
                 MachineChecks.surroundings(
                         quiet, List.of(vrrp, program(Part.FOREIGN, "keepalived"))),
-                // each does something else
+                // The two programs do different jobs.
                 MachineChecks.surroundings(
                         quiet, List.of(vrrp, program(Part.FOREIGN, "corosync"))));
         Surroundings booting = new Surroundings(List.of("keepalived"), List.of());
@@ -361,7 +361,7 @@ final class ProblemCases {
                                 .routers()
                                 .getFirst()),
                 ConfigurationChecks.routers(read(ROUTER).routers().getFirst()));
-        // with a failure 108 is still more than 100
+        // After a failure the priority is 108, still above 100.
         add(
                 Problem.WEIGHTS,
                 WeightChecks.of(

@@ -9,55 +9,46 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Counts what is refused, above all wrong tokens by address. Nobody guesses 256 bits; what this
- * keeps off are programs that go on with an old token, and an audit log full of them. Who comes
- * from the same address with a right one is let in all the same: through a tunnel all come from
- * one. Any thread.
- */
+/** Per-minute counter of refused requests, mainly invalid tokens per client address. Tokens cannot be guessed; the limit keeps programs that retry with an old token from flooding the audit log. A valid token from the same address is still accepted, because all clients behind a tunnel share one address. Thread-safe. */
 public final class Attempts {
 
     private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The one unused longest is forgotten first. */
+    /** Beyond this limit, the least recently used counter is evicted. */
     private static final int MAX_COUNTS = 4_096;
 
-    /** A subscriber has at least 64 bits of IPv6 to himself. */
+    /** IPv6 clients are counted per /64, since one subscriber controls at least that much. */
     private static final int NETWORK_BYTES = 8;
 
     private final Clock clock;
     private final int free;
     private final Map<String, Count> counts = new LinkedHashMap<>(16, 0.75f, true);
 
-    private record Count(long beginNs, int wrong) {}
+    private record Count(long beginNs, int failures) {}
 
-    /**
-     * None yet.
-     *
-     * @param free how many a minute are not too many
-     */
+    /** @param free the number of failures allowed per minute */
     public Attempts(Clock clock, int free) {
         this.clock = clock;
         this.free = free;
     }
 
-    /** One more from there; false when there were too many within a minute. */
+    /** Records a failure from an address. Returns false if the limit per minute is exceeded. */
     public boolean wrong(InetAddress from) {
         return wrong(key(from));
     }
 
-    /** One more of somebody who is known. */
+    /** Records a failure under a key, such as a user name. Returns false if the limit per minute is exceeded. */
     public synchronized boolean wrong(String key) {
         Count count = counts.get(key);
         long nowNs = clock.monotonicNs();
         if (count == null || nowNs - count.beginNs() > WINDOW_NS) {
             count = new Count(nowNs, 0);
         }
-        counts.put(key, new Count(count.beginNs(), count.wrong() + 1));
+        counts.put(key, new Count(count.beginNs(), count.failures() + 1));
         if (counts.size() > MAX_COUNTS) {
             counts.remove(counts.keySet().iterator().next());
         }
-        return count.wrong() < free;
+        return count.failures() < free;
     }
 
     private static String key(InetAddress address) {

@@ -1,8 +1,4 @@
 package io.aplomb.console.access;
 
-/**
- * Somebody whose token is known.
- *
- * @param name of the token
- */
+/** An authenticated API client. @param name the name of its token */
 public record Caller(String name, Role role) {}

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds out who asks: by the token in the request's head, or by a browser's cookie. */
+/** Authenticates a request by its bearer token or its session cookie. Thread-safe. */
 public final class Door {
 
     /** RFC 6750, section 3.1. */
@@ -17,13 +17,12 @@ public final class Door {
     private final TokenStore tokens;
     private final Sessions sessions;
 
-    /** For the holders of these. */
     public Door(TokenStore tokens, Sessions sessions) {
         this.tokens = tokens;
         this.sessions = sessions;
     }
 
-    /** Who asks; empty where the request does not say it. */
+    /** Returns the caller, or empty if the request has neither a token nor a valid session. @throws RefusedException if the Authorization header is invalid */
     public Optional<Caller> caller(Request request) throws IOException, RefusedException {
         Optional<String> authorization = request.field("Authorization");
         if (authorization.isPresent()) {
@@ -40,7 +39,7 @@ public final class Door {
         return cookie.isPresent() ? sessions.caller(cookie.get()) : Optional.empty();
     }
 
-    /** Whether a request would be let in now, as it was before. */
+    /** Returns whether the credentials of an earlier request are still valid. */
     public boolean stillKnows(Request request) {
         try {
             return caller(request).isPresent();
@@ -49,21 +48,21 @@ public final class Door {
         }
     }
 
-    /** For somebody who shows no token. */
+    /** Returns the error for a request without credentials. */
     public static RefusedException closed() {
         return new RefusedException(
                 RefusedException.UNAUTHORIZED,
-                "This is for those who have a token.",
-                "Send it as Authorization: Bearer TOKEN, or log in.",
+                "Authentication is required.",
+                "Send a token as Authorization: Bearer TOKEN, or log in.",
                 Map.of("WWW-Authenticate", "Bearer"));
     }
 
-    /** For a token that nobody has. */
+    /** Returns the error for an invalid token. */
     public static RefusedException unknown() {
         return new RefusedException(
                 RefusedException.UNAUTHORIZED,
-                "This token is not known.",
-                "Tokens are made with: aplomb console token add NAME --role ROLE",
+                "Invalid token.",
+                "Create a token with: aplomb console token add NAME --role ROLE",
                 Map.of("WWW-Authenticate", INVALID_TOKEN));
     }
 }

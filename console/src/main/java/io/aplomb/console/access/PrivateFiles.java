@@ -13,7 +13,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files that only their owner can read, from their first moment. */
+/** Creates files and directories that only their owner can access, from the time of creation. */
 public final class PrivateFiles {
 
     private static final FileAttribute<?> OWNER =
@@ -23,14 +23,14 @@ public final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Makes the folder where it is missing. */
+    /** Creates the directory if it is missing. */
     public static Path folder(Path folder) throws IOException {
         return Files.isDirectory(folder)
                 ? folder
                 : Files.createDirectories(folder, FOLDER_OF_OWNER);
     }
 
-    /** Makes the file, empty, where it is missing. */
+    /** Creates an empty file if it is missing. */
     public static Path present(Path file) throws IOException {
         try {
             return Files.createFile(file, OWNER);
@@ -39,18 +39,14 @@ public final class PrivateFiles {
         }
     }
 
-    /**
-     * Waits until no other process has this lock, and takes it.
-     *
-     * @return closing it lets the lock go
-     */
+    /** Acquires an exclusive file lock, waiting for other processes to release it. @return a channel that releases the lock when closed */
     public static FileChannel lock(Path file) throws IOException {
         FileChannel channel = FileChannel.open(present(file), StandardOpenOption.WRITE);
         var _ = channel.lock();
         return channel;
     }
 
-    /** Writes a file as a whole: after a power cut there is the old one or the new one. */
+    /** Replaces a file atomically: after a power failure it has either the old or the new content. */
     static void write(Path file, String text) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(next);

@@ -9,14 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/**
- * Refuses what a foreign page has a browser ask.
- *
- * <p>A page of evil.example may have its own name lead to this machine (DNS rebinding) and then
- * read answers; so the console answers to its own names only. And a page may send what changes
- * something without reading the answer (CSRF); browsers tell where such requests come from, by
- * {@code Sec-Fetch-Site} or {@code Origin}. Programs send neither.
- */
+/** Rejects requests that a page from another site makes a browser send. Thread-safe. <p>DNS rebinding: a page of evil.example can point its own name at this machine and then read responses, so the console accepts only its own host names. CSRF: a page can send state-changing requests without reading the response, so their origin is checked through {@code Sec-Fetch-Site} or {@code Origin}. Non-browser clients send neither header. */
 public final class Provenance {
 
     private static final String LOCALHOST = "localhost";
@@ -24,20 +17,18 @@ public final class Provenance {
 
     private final Set<String> names = new ConcurrentSkipListSet<>();
 
-    /**
-     * @param names of this console, besides addresses and {@code localhost}
-     */
+    /** @param names host names to accept besides IP addresses and {@code localhost} */
     public Provenance(Collection<String> names) {
         names.forEach(this::accept);
         accept(LOCALHOST);
     }
 
-    /** One more name of this console. Any thread. */
+    /** Adds an accepted host name. */
     public void accept(String name) {
         names.add(name.toLowerCase(Locale.ROOT));
     }
 
-    /** Throws why a request is refused. */
+    /** Checks the host and origin of a request. @throws RefusedException if either is not acceptable */
     public void check(Request request) throws RefusedException {
         String authority =
                 request.field("Host")
@@ -45,18 +36,18 @@ public final class Provenance {
                                 () ->
                                         new RefusedException(
                                                 RefusedException.BAD_REQUEST,
-                                                "The request names no host.",
+                                                "The request has no Host header.",
                                                 ""));
         String host = host(authority);
         if (!names.contains(host) && IpAddress.parse(host) == null) {
             throw new RefusedException(
                     RefusedException.MISDIRECTED,
                     "This console is not known as '" + host + "'.",
-                    "Ask for it by its address, or start it with this name.");
+                    "Use its IP address, or start it with this name.");
         }
         if (!READING.contains(request.method()) && isForeign(request, authority)) {
             throw new RefusedException(
-                    RefusedException.FORBIDDEN, "Another site's page sent this.", "");
+                    RefusedException.FORBIDDEN, "Cross-site request refused.", "");
         }
     }
 
@@ -73,7 +64,7 @@ public final class Provenance {
                 .isPresent();
     }
 
-    /** Without the port and without the brackets of an IPv6 address. */
+    /** Returns the host in lower case, without port, IPv6 brackets or trailing dot. */
     private static String host(String authority) {
         int bracket = authority.lastIndexOf(']');
         int colon = authority.indexOf(':', Math.max(0, bracket));

@@ -3,26 +3,26 @@ package io.aplomb.console.access;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What somebody may. Each one may also do what those before it may. */
+/** Access level of a token. Each role includes the permissions of the preceding ones. */
 public enum Role {
-    /** Looks. */
+    /** Has read-only access. */
     VIEWER,
-    /** Acts on what runs. */
+    /** May operate running services. */
     OPERATOR,
-    /** Changes configurations, cuts power, gives and takes tokens. */
+    /** May change configurations, fence nodes and manage tokens. */
     ADMIN;
 
-    /** Whether this one may do what needs that one. */
+    /** Returns whether this role includes the given one. */
     public boolean covers(Role needed) {
         return compareTo(needed) >= 0;
     }
 
-    /** As people and JSON write it, {@code viewer}. */
+    /** Returns the lower-case name used in JSON and on the command line, such as {@code viewer}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The role of that word, in whatever case. */
+    /** Returns the role with the given name, ignoring case. */
     public static Optional<Role> of(String word) {
         for (Role role : values()) {
             if (role.word().equalsIgnoreCase(word)) {

@@ -7,10 +7,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/**
- * Words that nobody can guess: 256 bits by chance. Of such a word a plain SHA-256 may be kept; slow
- * hashes are for passwords, which people choose.
- */
+/** Generates random 256-bit tokens. Storing an unsalted SHA-256 of one is safe: unlike a password, it has too much entropy for a brute-force search. */
 final class Secret {
 
     private static final int SIZE_BYTES = 32;
@@ -18,24 +15,24 @@ final class Secret {
 
     private Secret() {}
 
-    /** A new one, fit for cookies and heads. */
+    /** Returns a new secret that is safe to use in cookies and headers. */
     static String make() {
         byte[] octets = new byte[SIZE_BYTES];
         RANDOM.nextBytes(octets);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(octets);
     }
 
-    /** What is kept of it. */
+    /** Returns the hexadecimal SHA-256 hash, which is stored instead of the secret. */
     static String hash(String secret) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             return HexFormat.of().formatHex(digest.digest(secret.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+            throw new IllegalStateException("every JVM provides SHA-256", impossible);
         }
     }
 
-    /** Takes the same time wherever they differ. */
+    /** Compares two hashes in constant time. */
     static boolean same(String hash, String other) {
         return MessageDigest.isEqual(
                 hash.getBytes(StandardCharsets.US_ASCII),

@@ -4,17 +4,14 @@ import io.aplomb.console.http.Request;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The cookie that stands for a session. Its name has the port that the browser asked for: cookies
- * know no ports, and people look at several platforms through tunnels to one local address.
- */
+/** The session cookie. Its name includes the requested port, because cookies are not scoped by port and operators often reach several platforms through tunnels on one local address. */
 public final class SessionCookie {
 
     private static final String NAME = "aplomb-session";
 
     private SessionCookie() {}
 
-    /** What the browser sent of it. */
+    /** Returns the session identifier sent with a request. */
     public static Optional<String> of(Request request) {
         String start = name(request) + "=";
         for (String line : request.headers().getOrDefault("Cookie", List.of())) {
@@ -27,12 +24,12 @@ public final class SessionCookie {
         return Optional.empty();
     }
 
-    /** Has the browser keep it until it is closed. */
+    /** Returns a Set-Cookie value that lasts until the browser is closed. */
     public static String set(Request request, String identifier) {
         return name(request) + "=" + identifier + attributes(request);
     }
 
-    /** Has the browser forget it. */
+    /** Returns a Set-Cookie value that deletes the cookie. */
     public static String forget(Request request) {
         return name(request) + "=; Max-Age=0" + attributes(request);
     }

@@ -10,48 +10,39 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Browsers that have shown a token. They end with the token, with the process, and when they were
- * not used for half a day. Any thread.
- */
+/** In-memory browser sessions. A session ends when its token is removed, when the process exits, or after 12 idle hours. Thread-safe. */
 public final class Sessions {
 
-    /** More browsers than any platform has administrators; the one unused longest goes first. */
+    /** Far more than any platform needs; the least recently used session is evicted first. */
     private static final int MAX_SESSIONS = 1_000;
 
-    /** Nobody logs others out by logging in without end. */
+    /** Keeps one user from evicting others by logging in repeatedly. */
     static final int MAX_SESSIONS_OF_TOKEN = 50;
 
     private static final long UNUSED_NS = TimeUnit.HOURS.toNanos(12);
 
-    /** Long enough to go to a browser. */
+    /** Long enough to open the link in a browser. */
     private static final long INVITED_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final TokenStore tokens;
     private final Clock clock;
 
-    /** By the hash of their identifier, the one unused longest first. */
+    /** Keyed by the hash of the session identifier, least recently used first. */
     private final Map<String, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
     private @Nullable Invitation invitation;
 
     private record Session(String tokenHash, long usedNs) {}
 
-    /** For who knows a word that is not kept, until a time. */
+    /** A one-time login code, stored as a hash, with its expiry time. */
     private record Invitation(String hash, String tokenHash, long untilNs) {}
 
-    /** None yet. */
     public Sessions(TokenStore tokens, Clock clock) {
         this.tokens = tokens;
         this.clock = clock;
     }
 
-    /**
-     * A word that opens one session for the administrator, within ten minutes; a later one takes
-     * its place.
-     *
-     * @return empty where there is no administrator
-     */
+    /** Returns a one-time code that opens an administrator session within ten minutes. It replaces any earlier code. @return empty if there is no administrator */
     public synchronized Optional<String> invite() throws IOException {
         Optional<String> administrator = tokens.hashOfAdministrator();
         if (administrator.isEmpty()) {
@@ -64,10 +55,7 @@ public final class Sessions {
         return Optional.of(word);
     }
 
-    /**
-     * Opens one for who holds the token, or knows the word of an invitation; the identifier is for
-     * his cookie.
-     */
+    /** Opens a session for a token or invitation code. @return the session identifier for the cookie; empty if the token is invalid */
     public synchronized Optional<String> open(String token) throws IOException {
         String tokenHash = invited(Secret.hash(token));
         if (tokens.holderOfHash(tokenHash).isEmpty()) {
@@ -90,7 +78,7 @@ public final class Sessions {
         return Optional.of(identifier);
     }
 
-    /** The hash of the token that a word stands for, this once; else the same hash. */
+    /** Consumes the invitation if the hash matches it, and returns its token's hash unless it has expired. Otherwise returns the argument. */
     private String invited(String hash) {
         Invitation open = invitation;
         if (open == null || !Secret.same(open.hash(), hash)) {
@@ -100,7 +88,7 @@ public final class Sessions {
         return clock.monotonicNs() - open.untilNs() < 0 ? open.tokenHash() : hash;
     }
 
-    /** Who a cookie belongs to. */
+    /** Returns the owner of a session and resets its idle time; empty if the session is unknown or has ended. */
     public synchronized Optional<Caller> caller(String identifier) throws IOException {
         String hash = Secret.hash(identifier);
         Session session = sessions.get(hash);
@@ -120,7 +108,7 @@ public final class Sessions {
         return holder;
     }
 
-    /** Closes one, if it is there. */
+    /** Closes a session if it exists. */
     public synchronized void close(String identifier) {
         sessions.remove(Secret.hash(identifier));
     }

@@ -14,27 +14,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The tokens of a console: a file in its folder, of which only hashes can be read. Several
- * processes may change it at a time; each one sees what the others did at its next question. Any
- * thread.
- */
+/** File-based store of the console's API tokens, which holds only their hashes. Several processes may modify it concurrently; each sees the others' changes on its next access. Thread-safe. */
 public final class TokenStore {
 
-    /** Where the first token is put; only its owner can read it. */
+    /** The file that receives the initial token; only its owner can read it. */
     public static final String FIRST_TOKEN_FILE = "admin-token";
 
     private static final String FILE = "tokens.json";
     private static final String LOCK_FILE = "tokens.lock";
     private static final String FIRST_NAME = "admin";
 
-    /** Tells people, and programs that look for lost secrets, what it is. */
+    /** Makes tokens recognizable to users and secret scanners. */
     private static final String PREFIX = "aplomb_";
 
-    /** They stand in logs and addresses. */
+    /** Restricted because names appear in logs and URLs. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
-    /** Each request compares with all of them. */
+    /** Bounded because each request is compared with every token. */
     private static final int MAX_TOKENS = 1_000;
 
     private final Path folder;
@@ -43,27 +39,17 @@ public final class TokenStore {
     private List<Entry> entries = List.of();
     private String seen = "";
 
-    /**
-     * A token as it is known.
-     *
-     * @param madeMs in milliseconds since 1970
-     */
+    /** The public attributes of a token. @param madeMs the creation time, in epoch milliseconds */
     public record Token(String name, Role role, long madeMs) {}
 
     private record Entry(String name, Role role, long madeMs, String hash) {}
 
-    /**
-     * @param folder of the console; made where it is missing
-     */
+    /** @param folder the console's directory; created if missing */
     public TokenStore(Path folder) throws IOException {
         this.folder = PrivateFiles.folder(folder);
     }
 
-    /**
-     * Makes a token for an administrator where there is no token at all, and puts it into a file.
-     *
-     * @return the file; empty where there are tokens
-     */
+    /** Creates an administrator token and writes it to a file, unless a token already exists. @return the file; empty if a token already exists */
     public synchronized Optional<Path> makeFirst() throws IOException {
         if (!tokens().isEmpty()) {
             return Optional.empty();
@@ -77,19 +63,15 @@ public final class TokenStore {
         return Optional.of(file);
     }
 
-    /** Whether a token may have that name: letters, digits and {@code . _ @ -}, at most 64. */
+    /** Returns whether a token name is valid: at most 64 letters, digits and {@code . _ @ -}. */
     public static boolean mayBeNamed(String name) {
         return NAME.matcher(name).matches();
     }
 
-    /**
-     * A new token.
-     *
-     * @return its text, which nobody can find out any more; empty where the name is taken
-     */
+    /** Creates a token. @return its secret, which cannot be retrieved later; empty if the name is taken */
     public synchronized Optional<String> add(String name, Role role) throws IOException {
         if (!mayBeNamed(name)) {
-            throw new IllegalArgumentException("no name for a token: " + name);
+            throw new IllegalArgumentException("invalid token name: " + name);
         }
         try (FileChannel _ = lock()) {
             load();
@@ -107,7 +89,7 @@ public final class TokenStore {
         }
     }
 
-    /** Takes a token away; false where there is none of that name. */
+    /** Removes a token. Returns false if none has that name. */
     public synchronized boolean remove(String name) throws IOException {
         try (FileChannel _ = lock()) {
             load();
@@ -120,7 +102,7 @@ public final class TokenStore {
         }
     }
 
-    /** All, in the order in which they were made. */
+    /** Returns all tokens in order of creation. */
     public synchronized List<Token> tokens() throws IOException {
         load();
         return entries.stream()
@@ -128,12 +110,12 @@ public final class TokenStore {
                 .toList();
     }
 
-    /** Who holds the token of that text. */
+    /** Returns the holder of a token. */
     Optional<Caller> holder(String text) throws IOException {
         return holderOfHash(Secret.hash(text));
     }
 
-    /** Who holds the token of that hash; compares with all, whichever it is. */
+    /** Returns the holder of the token with this hash. Compares every entry, so timing does not reveal which one matched. */
     synchronized Optional<Caller> holderOfHash(String hash) throws IOException {
         load();
         Optional<Caller> holder = Optional.empty();
@@ -145,7 +127,7 @@ public final class TokenStore {
         return holder;
     }
 
-    /** Of the administrator's token that was made first. */
+    /** Returns the hash of the oldest administrator token. */
     synchronized Optional<String> hashOfAdministrator() throws IOException {
         load();
         return entries.stream()
@@ -162,7 +144,7 @@ public final class TokenStore {
         return PrivateFiles.lock(folder.resolve(LOCK_FILE));
     }
 
-    /** Reads the file where it is another one than last time. */
+    /** Reloads the file if it has changed. */
     private void load() throws IOException {
         Path file = folder.resolve(FILE);
         try {
@@ -178,7 +160,7 @@ public final class TokenStore {
             seen = "";
         } catch (JsonParseException | NullPointerException broken) {
             throw new IOException(
-                    file + " is not what the console wrote. Delete it to begin anew.", broken);
+                    file + " is corrupt. Delete it to reset all tokens.", broken);
         }
     }
 
@@ -189,7 +171,7 @@ public final class TokenStore {
         seen = version(file);
     }
 
-    /** Each change makes a new file, so its number and time tell it. */
+    /** Returns a version stamp. Every change replaces the file, so inode, modification time and size identify it. */
     private static String version(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();

@@ -1,4 +1,4 @@
-/** Who asks, and what he may: tokens, sessions, roles. */
+/** Authentication and authorization: tokens, sessions and roles. */
 @NullMarked
 package io.aplomb.console.access;
 

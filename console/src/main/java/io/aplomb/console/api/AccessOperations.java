@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Sessions and tokens. */
+/** API operations for sessions, tokens and the audit log. */
 final class AccessOperations {
 
     private static final int CONFLICT = 409;
@@ -31,13 +31,13 @@ final class AccessOperations {
         this.services = services;
     }
 
-    /** The text of a token. */
+    /** Request body of a login. */
     record LogIn(String token) {}
 
-    /** A token to make. */
+    /** Request body for creating a token. */
     record NewToken(String name, Role role) {}
 
-    /** One that was made; its text is told this once. */
+    /** A new token. This is the only response that contains its secret. */
     record MadeToken(String name, Role role, String token) {}
 
     void addTo(Operations table) {
@@ -46,7 +46,7 @@ final class AccessOperations {
                         Method.POST,
                         "/session",
                         Optional.empty(),
-                        "Logs a browser in: sets a cookie for who holds this token.",
+                        "Logs a browser in with a token and sets the session cookie.",
                         List.of(),
                         Optional.of(LogIn.class),
                         Caller.class,
@@ -55,7 +55,7 @@ final class AccessOperations {
         table.get(
                 "/session",
                 Role.VIEWER,
-                "Who you are.",
+                "Returns the caller's name and role.",
                 Caller.class,
                 call -> Json.reply(call.caller().orElseThrow(Door::unknown)));
         table.add(
@@ -72,7 +72,7 @@ final class AccessOperations {
         table.get(
                 "/tokens",
                 Role.ADMIN,
-                "Who has a token.",
+                "Lists the tokens.",
                 TypeToken.getParameterized(List.class, Token.class).getType(),
                 _ -> Json.reply(services.tokens().tokens()));
         table.add(
@@ -80,7 +80,7 @@ final class AccessOperations {
                         Method.POST,
                         "/tokens",
                         Optional.of(Role.ADMIN),
-                        "Makes a token; its text is shown this once.",
+                        "Creates a token. Its secret is shown only once.",
                         List.of(),
                         Optional.of(NewToken.class),
                         MadeToken.class,
@@ -91,7 +91,7 @@ final class AccessOperations {
                         Method.DELETE,
                         "/tokens/{name}",
                         Optional.of(Role.ADMIN),
-                        "Takes a token away, with the sessions of who holds it.",
+                        "Removes a token and ends its sessions.",
                         List.of(),
                         Optional.empty(),
                         Done.class,
@@ -100,15 +100,15 @@ final class AccessOperations {
         table.get(
                 "/audit",
                 Role.ADMIN,
-                "Who did what, newest first.",
-                List.of(new Query("lines", Kind.NUMBER, "200", "how many")),
+                "Returns the audit log, newest first.",
+                List.of(new Query("lines", Kind.NUMBER, "200", "number of entries")),
                 TypeToken.getParameterized(List.class, Deed.class).getType(),
                 call ->
                         Json.reply(
                                 services.audit().newest(call.number("lines", DEEDS, MAX_DEEDS))));
     }
 
-    /** It is done, and there is nothing more to say. */
+    /** Response body of an operation that has no result. */
     record Done(boolean done) {}
 
     private Reply logIn(Call call) throws IOException, RefusedException {
@@ -130,7 +130,7 @@ final class AccessOperations {
         if (!TokenStore.mayBeNamed(wanted.name())) {
             throw new RefusedException(
                     RefusedException.BAD_REQUEST,
-                    "'name' is to have letters, digits and . _ @ - only, at most 64.",
+                    "'name' must consist of at most 64 letters, digits and . _ @ -.",
                     "");
         }
         String text =
@@ -140,8 +140,8 @@ final class AccessOperations {
                                 () ->
                                         new RefusedException(
                                                 CONFLICT,
-                                                "There is a token '" + wanted.name() + "' already.",
-                                                "Remove it first, or take another name."));
+                                                "Token '" + wanted.name() + "' already exists.",
+                                                "Remove it first, or choose another name."));
         return Json.reply(new MadeToken(wanted.name(), wanted.role(), text));
     }
 
@@ -157,9 +157,9 @@ final class AccessOperations {
             throw new RefusedException(
                     CONFLICT,
                     "Without '" + name + "' there would be no administrator.",
-                    "Make a token for another one first.");
+                    "Create another administrator token first.");
         }
-        var _ = services.tokens().remove(name); // somebody else may have been faster
+        var _ = services.tokens().remove(name); // A concurrent request may already have removed it.
         return Json.reply(new Done(true));
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What may be done to what runs: an operation for each verb of {@link Action}. */
+/** API operations that act on running services, one for each verb of {@link Action}. */
 final class ActionOperations {
 
     private static final int MAX_WEIGHT = 256;
@@ -30,20 +30,20 @@ final class ActionOperations {
         this.services = services;
     }
 
-    /** Where a resource is to go; empty leaves it to the cluster. */
+    /** The destination of a move; empty lets the cluster choose. */
     record ToNode(Optional<String> toNode) {}
 
-    /** Of which load balancer; empty for all that have the server. */
+    /** The target load balancer; empty for all that have the server. */
     record OnMachine(Optional<String> machine) {}
 
-    /** From 0 to 256. */
+    /** A server weight, from 0 to 256. */
     record NewWeight(int weight, Optional<String> machine) {}
 
-    /** With the parameters of a {@code server} line, such as {@code check weight 2}. */
+    /** A server to add, with the parameters of a {@code server} line, such as {@code check weight 2}. */
     record NewServer(
             String name, String address, Optional<String> parameters, Optional<String> machine) {}
 
-    /** With all that a named {@code defaults} section says. */
+    /** A backend to add, which inherits from a named {@code defaults} section. */
     record NewBackend(String name, String defaults, Optional<String> machine) {}
 
     void addTo(Operations table) {
@@ -78,7 +78,7 @@ final class ActionOperations {
                 table,
                 "/servers/{backend}/{server}/weight",
                 Role.OPERATOR,
-                "Gives a server another weight until the load balancer starts again.",
+                "Sets a server's weight until the load balancer restarts.",
                 Optional.of(NewWeight.class),
                 this::weight);
         addMembership(table);
@@ -86,7 +86,7 @@ final class ActionOperations {
                 table,
                 "/virtual-ips/{name}/hand-over",
                 Role.OPERATOR,
-                "The machine that has this virtual address hands it to the next one.",
+                "Hands this virtual IP over from its current owner to the next machine.",
                 Optional.empty(),
                 this::handOver);
         for (MonitorVerb verb : MonitorVerb.values()) {
@@ -100,20 +100,20 @@ final class ActionOperations {
         }
     }
 
-    /** What sends traffic to new places is a change of the configuration, and needs an admin. */
+    /** Registers the operations on servers and backends. Adding or deleting one amounts to a configuration change and requires the admin role. */
     private void addMembership(Operations table) {
         post(
                 table,
                 "/servers/{backend}",
                 Role.ADMIN,
-                "Adds a server until the next reload; it takes part at once.",
+                "Adds a server until the next reload. It receives traffic at once.",
                 Optional.of(NewServer.class),
                 this::addServer);
         post(
                 table,
                 "/servers/{backend}/{server}/delete",
                 Role.ADMIN,
-                "Deletes a server that is in maintenance and serves nobody.",
+                "Deletes a server that is in maintenance and has no connections.",
                 Optional.of(OnMachine.class),
                 this::deleteServer);
         post(
@@ -127,14 +127,14 @@ final class ActionOperations {
                 table,
                 "/backends/{backend}/publish",
                 Role.OPERATOR,
-                "Frontends may choose the backend.",
+                "Lets frontends select the backend.",
                 Optional.of(OnMachine.class),
                 call -> onBackend(call, MembershipVerb.PUBLISH));
         post(
                 table,
                 "/backends/{backend}/unpublish",
                 Role.OPERATOR,
-                "Frontends pass over the backend.",
+                "Makes frontends skip the backend.",
                 Optional.of(OnMachine.class),
                 call -> onBackend(call, MembershipVerb.UNPUBLISH));
         post(
@@ -194,7 +194,7 @@ final class ActionOperations {
         NewWeight wanted = call.body(NewWeight.class);
         if (wanted.weight() < 0 || wanted.weight() > MAX_WEIGHT) {
             throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "'weight' is to be from 0 to 256.", "");
+                    RefusedException.BAD_REQUEST, "'weight' must be between 0 and 256.", "");
         }
         names().server(wanted.machine(), call.name("backend"), call.name("server"));
         return act(
@@ -274,7 +274,7 @@ final class ActionOperations {
         return verb.name().toLowerCase(Locale.ROOT);
     }
 
-    /** What takes a machine's power or its part in the cluster needs more. */
+    /** Returns the required role. Stopping or fencing a node requires the admin role. */
     private static Role role(NodeVerb verb) {
         return switch (verb) {
             case STANDBY, UNSTANDBY, MAINTENANCE, UNMAINTENANCE, START -> Role.OPERATOR;
@@ -284,41 +284,41 @@ final class ActionOperations {
 
     private static String summary(NodeVerb verb) {
         return switch (verb) {
-            case STANDBY -> "Resources leave this node and stay away.";
-            case UNSTANDBY -> "Resources may come back to this node.";
-            case MAINTENANCE -> "What runs on this node is left alone.";
-            case UNMAINTENANCE -> "What runs on this node is looked after again.";
-            case START -> "Starts the node's part of the cluster.";
-            case STOP -> "The node leaves the cluster in order.";
-            case FENCE -> "Cuts the node's power and gives it back.";
+            case STANDBY -> "Moves all resources off this node.";
+            case UNSTANDBY -> "Allows resources on this node again.";
+            case MAINTENANCE -> "Stops managing the resources on this node.";
+            case UNMAINTENANCE -> "Resumes managing the resources on this node.";
+            case START -> "Starts the cluster services on this node.";
+            case STOP -> "Makes this node leave the cluster gracefully.";
+            case FENCE -> "Power-cycles this node.";
         };
     }
 
     private static String summary(ResourceVerb verb) {
         return switch (verb) {
-            case MOVE -> "The resource goes to the node named, or away from where it is.";
-            case CLEAR -> "The resource may run again where it was moved away from.";
-            case CLEANUP -> "Past failures of the resource are forgotten, and it is tried again.";
-            case ENABLE -> "The resource is to run.";
-            case DISABLE -> "The resource is to be stopped.";
-            case RESTART -> "The resource is stopped, then started where it was.";
+            case MOVE -> "Moves the resource to the named node, or off its current node.";
+            case CLEAR -> "Removes the constraint left by a move.";
+            case CLEANUP -> "Clears the resource's failures and retries it.";
+            case ENABLE -> "Allows the resource to run.";
+            case DISABLE -> "Stops the resource.";
+            case RESTART -> "Restarts the resource on the same node.";
         };
     }
 
     private static String summary(ServerVerb verb) {
         return switch (verb) {
-            case READY -> "The server takes part again.";
-            case DRAIN -> "The server gets nobody new; those who are there stay.";
-            case MAINTENANCE -> "The server gets nobody, and is not checked.";
+            case READY -> "Returns the server to load balancing.";
+            case DRAIN -> "Sends the server no new clients; existing ones stay.";
+            case MAINTENANCE -> "Sends the server no traffic and suspends its checks.";
         };
     }
 
     private static String summary(MonitorVerb verb) {
         return switch (verb) {
-            case ENABLE -> "The service is monitored again.";
-            case DISABLE -> "The service is monitored no more, and nobody is told.";
-            case ACKNOWLEDGE -> "You look after it: alerts end until the service is up again.";
-            case TEST -> "The service is asked now.";
+            case ENABLE -> "Resumes monitoring of the service.";
+            case DISABLE -> "Suspends monitoring and alerts for the service.";
+            case ACKNOWLEDGE -> "Acknowledges the failure, suppressing alerts until the service is up again.";
+            case TEST -> "Checks the service now.";
         };
     }
 }

@@ -16,37 +16,36 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the operation that a request is for, and has it done where the one who asks may. */
+/** Routes API requests to their operations and enforces authorization. Thread-safe. */
 public final class Api {
 
     private static final Logger LOG = LoggerFactory.getLogger(Api.class);
 
-    /** Where all paths of the API begin. */
+    /** The path prefix of the API. */
     public static final String BASE = "/api/v1";
 
-    /** The longest configuration that anybody has, several times. */
+    /** Several times the size of the largest realistic configuration. */
     private static final int MAX_BODY_BYTES = 8 * 1024 * 1024;
 
-    /** Whoever has no token yet sends one, and nothing else. */
+    /** An unauthenticated client only needs to send a token. */
     private static final int MAX_STRANGERS_BODY_BYTES = 4 * 1024;
 
     private final List<Operation> table;
     private final Door door;
     private final Trail trail;
 
-    /** The whole API. */
     public Api(Services services, Clock clock) {
         this.trail = new Trail(services.audit(), clock);
         this.table = Operations.of(services);
         this.door = services.door();
     }
 
-    /** The table, for its description and for tests. */
+    /** Returns all operations, for the OpenAPI description and for tests. */
     List<Operation> table() {
         return table;
     }
 
-    /** Does what is asked for, or throws why not. */
+    /** Executes the requested operation. @throws RefusedException if the request is invalid or unauthorized, or the platform does not respond */
     public Reply answer(Request request) throws RefusedException {
         List<String> segments = request.segments();
         List<String> below = segments.subList(Math.min(2, segments.size()), segments.size());
@@ -58,12 +57,12 @@ public final class Api {
             throw new RefusedException(
                     RefusedException.UNAVAILABLE,
                     Optional.ofNullable(unanswered.getMessage())
-                            .orElse("Who has to answer does not."),
-                    "Try again; aplomb doctor tells what is wrong.");
+                            .orElse("The platform does not respond."),
+                    "Try again, or run aplomb doctor to diagnose the problem.");
         }
     }
 
-    /** Notes that another site's page had a browser send something; that is not done. */
+    /** Records a rejected cross-site request in the audit log. */
     public void foreign(Request request, RefusedException refused) {
         try {
             trail.foreign(request, refused);
@@ -72,7 +71,7 @@ public final class Api {
         }
     }
 
-    /** Finds out who asks, and reads what he wants where he may want it. */
+    /** Authenticates and authorizes the caller, and only then reads the request body. */
     private Call admitted(Operation operation, Request request, List<String> segments)
             throws IOException, RefusedException {
         Optional<Caller> caller = Optional.empty();
@@ -106,13 +105,13 @@ public final class Api {
             throw new RefusedException(
                     RefusedException.NOT_FOUND,
                     "The API has no /" + String.join("/", segments) + ".",
-                    "All it has is described at " + BASE + "/openapi.json.");
+                    "The API is described at " + BASE + "/openapi.json.");
         }
         String allowed = String.join(", ", others);
         throw new RefusedException(
                 RefusedException.METHOD_NOT_ALLOWED,
-                method + " cannot be done here.",
-                "There is " + allowed + ".",
+                method + " is not allowed here.",
+                "Allowed methods: " + allowed + ".",
                 Map.of("Allow", allowed));
     }
 

@@ -26,16 +26,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the JSON of a request into a record, strictly: every component is there, of its type, and
- * nothing else. Components may be text, whole numbers, roles, lists of text, and {@link Optional}
- * of these; a list that is missing is empty.
- */
+/** Strict parser from a JSON request body to a record: every component must be present with the right type, and unknown members are rejected. Supported component types are strings, integers, roles, lists of strings, and {@link Optional} of these. A missing list is empty. */
 final class BodyReader {
 
     private BodyReader() {}
 
-    /** An empty body is an empty object. */
+    /** Parses a body. An empty body counts as an empty object. */
     static Record read(byte[] octets, Class<? extends Record> type) throws RefusedException {
         String text = text(octets);
         JsonObject object = text.isBlank() ? new JsonObject() : object(text);
@@ -45,7 +41,7 @@ final class BodyReader {
             if (!names.contains(name)) {
                 throw new RefusedException(
                         RefusedException.BAD_REQUEST,
-                        "There is no '" + name + "' here.",
+                        "Unknown field '" + name + "'.",
                         Suggestions.advice(name, names));
             }
         }
@@ -62,7 +58,7 @@ final class BodyReader {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
         } catch (CharacterCodingException otherwise) {
             throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "The request is not written in UTF-8.", "");
+                    RefusedException.BAD_REQUEST, "The request is not valid UTF-8.", "");
         }
     }
 
@@ -80,11 +76,11 @@ final class BodyReader {
                     "");
         }
         throw new RefusedException(
-                RefusedException.BAD_REQUEST, "The request is to be one JSON object.", "");
+                RefusedException.BAD_REQUEST, "The request must be one JSON object.", "");
     }
 
     private static String firstLine(@Nullable String message) {
-        return message == null ? "it ends too early" : message.lines().findFirst().orElse("");
+        return message == null ? "unexpected end of input" : message.lines().findFirst().orElse("");
     }
 
     private static Object value(String name, @Nullable JsonElement json, Type type)
@@ -129,10 +125,10 @@ final class BodyReader {
             throw wrong(name, "a string");
         }
         String text = primitive.getAsString();
-        // JSON may name half a character, "\\ud83d", which no file can hold (RFC 8259, section
+        // JSON can express an unpaired surrogate, which UTF-8 cannot encode (RFC 8259, section
         // 8.2).
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-            throw wrong(name, "made of whole characters");
+            throw wrong(name, "valid Unicode");
         }
         return text;
     }
@@ -150,7 +146,7 @@ final class BodyReader {
 
     private static RefusedException wrong(String name, String wanted) {
         return new RefusedException(
-                RefusedException.BAD_REQUEST, "'" + name + "' is to be " + wanted + ".", "");
+                RefusedException.BAD_REQUEST, "'" + name + "' must be " + wanted + ".", "");
     }
 
     private static Record make(
@@ -160,7 +156,7 @@ final class BodyReader {
         try {
             return type.getDeclaredConstructor(types).newInstance(values);
         } catch (ReflectiveOperationException impossible) {
-            throw new IllegalStateException("records have such a constructor", impossible);
+            throw new IllegalStateException("every record has a canonical constructor", impossible);
         }
     }
 }

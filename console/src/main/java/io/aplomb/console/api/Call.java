@@ -9,14 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A request for an operation, read and allowed.
- *
- * @param caller empty where everybody may ask
- * @param names of the path, by what stands in its braces
- * @param queries as they were sent
- * @param body null where the operation has none
- */
+/** An authorized and parsed API request. @param caller empty for an anonymous call to a public operation @param names the path parameters, by placeholder name @param queries the query parameters @param body null if the operation takes none */
 record Call(
         Request request,
         Optional<Caller> caller,
@@ -24,7 +17,7 @@ record Call(
         Map<String, String> queries,
         @Nullable Record body) {
 
-    /** A name of the path. */
+    /** Returns the value of a path parameter. */
     String name(String placeholder) {
         String name = names.get(placeholder);
         if (name == null) {
@@ -33,17 +26,17 @@ record Call(
         return name;
     }
 
-    /** Who asks, for histories. */
+    /** Returns the caller's name for histories; empty if anonymous. */
     String author() {
         return caller.map(Caller::name).orElse("");
     }
 
-    /** What came with the request. */
+    /** Returns the parsed request body. */
     <T extends Record> T body(Class<T> type) {
         return type.cast(Check.present(body, "the operation's body"));
     }
 
-    /** A whole number from 1 up to a limit. */
+    /** Returns a query parameter that must be a positive integer, capped at the limit. */
     int number(String query, int otherwise, int limit) throws RefusedException {
         String text = queries.get(query);
         if (text == null) {
@@ -55,15 +48,15 @@ record Call(
                 return Math.min(number, limit);
             }
         } catch (NumberFormatException none) {
-            // told below
+            // Reported below.
         }
         throw new RefusedException(
                 RefusedException.BAD_REQUEST,
-                query + " is to be a whole number from 1, not '" + text + "'.",
+                query + " must be a positive integer, not '" + text + "'.",
                 "");
     }
 
-    /** A time that ends now. */
+    /** Returns a query parameter that is a time span. */
     Duration time(String query, Duration otherwise) throws RefusedException {
         String text = queries.get(query);
         return text == null ? otherwise : TimeSpans.read(query, text);

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Configurations of all machines, with their histories. */
+/** API operations on the configurations of all machines and their histories. */
 final class ConfigurationOperations {
 
     private static final String DOCUMENT = "/configurations/{machine}/{name}";
@@ -29,25 +29,20 @@ final class ConfigurationOperations {
         this.platform = services.platform();
     }
 
-    /** A configuration. */
+    /** The text of a configuration. */
     record Text(String text) {}
 
-    /**
-     * A configuration to put in force.
-     *
-     * @param seen the version that the person had before him
-     * @param alsoOn further machines that have a configuration of this name
-     */
+    /** A request to apply a configuration. @param seen the version that the user edited @param alsoOn further machines that have a configuration of this name */
     record Change(String text, int seen, String why, List<String> alsoOn) {}
 
-    /** The same with the text of an earlier version. */
+    /** A request to apply the text of an earlier version. */
     record Return(int version, int seen, String why, List<String> alsoOn) {}
 
     void addTo(Operations table) {
         table.get(
                 "/configurations",
                 Role.VIEWER,
-                "Which configurations are in force on all machines.",
+                "Lists the active configurations of all machines.",
                 listOf(Document.class),
                 _ -> Json.reply(platform.documents()));
         table.add(
@@ -55,13 +50,13 @@ final class ConfigurationOperations {
                         Method.GET,
                         DOCUMENT,
                         Optional.of(Role.OPERATOR),
-                        "The text of a configuration; it may hold passwords.",
+                        "Returns the text of a configuration, which may contain passwords.",
                         List.of(
                                 new Query(
                                         "version",
                                         Kind.NUMBER,
                                         "1",
-                                        "of its history; else what is in force")),
+                                        "version number; the active version by default")),
                         Optional.empty(),
                         Text.class,
                         Note.AFTER,
@@ -69,7 +64,7 @@ final class ConfigurationOperations {
         table.get(
                 DOCUMENT + "/versions",
                 Role.VIEWER,
-                "The history of a configuration, newest first.",
+                "Returns the history of a configuration, newest first.",
                 listOf(Version.class),
                 call -> Json.reply(platform.versions(document(call))));
         table.add(
@@ -77,7 +72,7 @@ final class ConfigurationOperations {
                         Method.POST,
                         DOCUMENT + "/check",
                         Optional.of(Role.OPERATOR),
-                        "Says whether a text would do there; nothing changes.",
+                        "Validates a text without applying it.",
                         List.of(),
                         Optional.of(Text.class),
                         Outcome.class,
@@ -91,7 +86,7 @@ final class ConfigurationOperations {
                         Method.PUT,
                         DOCUMENT,
                         Optional.of(Role.ADMIN),
-                        "Puts a text in force on all machines named, or on none.",
+                        "Applies a text to all named machines, or to none.",
                         List.of(),
                         Optional.of(Change.class),
                         Outcome.class,
@@ -102,7 +97,7 @@ final class ConfigurationOperations {
                         Method.POST,
                         DOCUMENT + "/roll-back",
                         Optional.of(Role.ADMIN),
-                        "Puts an earlier version in force again.",
+                        "Rolls back to an earlier version.",
                         List.of(),
                         Optional.of(Return.class),
                         Outcome.class,
@@ -160,7 +155,7 @@ final class ConfigurationOperations {
         return documents(call, List.of()).getFirst();
     }
 
-    /** That of the path first. */
+    /** Returns the target documents, starting with the one named in the path. */
     private List<DocumentName> documents(Call call, List<String> alsoOn)
             throws IOException, RefusedException {
         List<DocumentName> known = platform.documents().stream().map(Document::name).toList();

@@ -19,10 +19,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers in JSON: records by the names of their components. */
+/** Builds JSON responses. Records are serialized by their component names. */
 public final class Json {
 
-    /** For all that the console writes. */
+    /** The Gson instance for all console output. */
     public static final Gson GSON =
             new GsonBuilder()
                     .disableHtmlEscaping()
@@ -38,10 +38,10 @@ public final class Json {
 
     private Json() {}
 
-    /** Why something was not done. */
+    /** The body of an error response. */
     record Fault(String error, String advice) {}
 
-    /** It went well, and this is what was asked for. */
+    /** Returns a 200 response with the value as its body. */
     static Reply.Whole reply(Object value) {
         return reply(OK, value);
     }
@@ -50,12 +50,12 @@ public final class Json {
         return text(status, GSON.toJson(value));
     }
 
-    /** What came of something that was wanted: what was not done is no success. */
+    /** Returns the result of an action: status 200 if it was done, otherwise 409. */
     static Reply outcome(Outcome outcome) {
         return reply(outcome.done() ? OK : CONFLICT, outcome);
     }
 
-    /** JSON that somebody else wrote. */
+    /** Returns a 200 response with already serialized JSON. */
     static Reply.Whole text(String json) {
         return text(OK, json);
     }
@@ -64,7 +64,7 @@ public final class Json {
         return new Reply.Whole(status, HEAD, json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What is answered instead. */
+    /** Returns the error response for an exception. */
     public static Reply refusal(RefusedException refused) {
         Reply reply = reply(refused.status(), new Fault(refused.reason(), refused.advice()));
         for (Map.Entry<String, String> field : refused.fields().entrySet()) {
@@ -73,7 +73,7 @@ public final class Json {
         return reply;
     }
 
-    /** Roles are words for people. */
+    /** Serializes roles by their lower-case names. */
     private static final class RoleWord extends TypeAdapter<Role> {
         @Override
         public void write(JsonWriter out, Role role) throws IOException {
@@ -83,11 +83,11 @@ public final class Json {
         @Override
         public Role read(JsonReader in) throws IOException {
             String word = in.nextString();
-            return Role.of(word).orElseThrow(() -> new IOException("no role: " + word));
+            return Role.of(word).orElseThrow(() -> new IOException("unknown role: " + word));
         }
     }
 
-    /** What is not there is left out. */
+    /** Omits empty optionals. */
     private static final class Optionals implements JsonSerializer<Optional<?>> {
         @Override
         public JsonElement serialize(
@@ -96,7 +96,7 @@ public final class Json {
         }
     }
 
-    /** With one digit after the point; what is not a number is null. */
+    /** Writes plot values with one decimal place, and NaN as null. */
     private static final class Figures extends TypeAdapter<float[]> {
         private static final double TENTHS = 10;
 
@@ -118,7 +118,7 @@ public final class Json {
 
         @Override
         public float[] read(JsonReader in) {
-            throw new UnsupportedOperationException("figures are only written");
+            throw new UnsupportedOperationException("plot values cannot be deserialized");
         }
     }
 }

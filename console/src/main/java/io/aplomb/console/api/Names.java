@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Refuses names that the platform does not have, and says which one was meant. */
+/** Validates names against a platform snapshot, and suggests the closest match for an unknown one. */
 final class Names {
 
     private final Picture picture;
@@ -34,7 +34,7 @@ final class Names {
         check("node", name, ofCluster(cluster -> cluster.nodes().stream().map(NodePart::name)));
     }
 
-    /** A resource, or a group or clone of some. */
+    /** Checks the name of a resource, group or clone. */
     void resource(String id) throws RefusedException {
         check(
                 "resource",
@@ -54,7 +54,7 @@ final class Names {
                         .map(VirtualIpPart::name));
     }
 
-    /** The backends of that name, on one machine or on any. */
+    /** Returns the backends of that name on the given machine, or on all machines. */
     List<BackendPart> backend(Optional<String> machine, String backend) throws RefusedException {
         if (machine.isPresent()) {
             machine(machine.get());
@@ -70,7 +70,7 @@ final class Names {
         return backends.stream().filter(part -> part.name().equals(backend)).toList();
     }
 
-    /** A server of a backend, on one machine or on any. */
+    /** Checks that a backend has the server on the given machine, or on any machine. */
     void server(Optional<String> machine, String backend, String server) throws RefusedException {
         check(
                 "server in " + backend,
@@ -97,7 +97,7 @@ final class Names {
         return cluster == null ? Stream.empty() : names.apply(cluster);
     }
 
-    /** Refuses a name that is not among those known. */
+    /** Rejects a name that is not among the known ones with status 404. */
     static void check(String what, String name, Stream<String> known) throws RefusedException {
         TreeSet<String> names = new TreeSet<>();
         known.filter(other -> !other.isEmpty()).forEach(names::add);
@@ -106,7 +106,7 @@ final class Names {
                     RefusedException.NOT_FOUND,
                     "There is no " + what + " '" + name + "'.",
                     names.isEmpty()
-                            ? "There is none at all."
+                            ? "None is configured."
                             : Suggestions.nearest(name, names)
                                     .map(near -> "Did you mean '" + near + "'?")
                                     .orElse(""));

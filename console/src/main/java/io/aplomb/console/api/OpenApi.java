@@ -13,7 +13,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Locale;
 
-/** The description of the API in the form of OpenAPI 3.1, made of the table that routes. */
+/** Generates the OpenAPI 3.1 description from the routing table. */
 final class OpenApi {
 
     private static final String JSON = "application/json";
@@ -24,7 +24,6 @@ final class OpenApi {
 
     private OpenApi() {}
 
-    /** The whole description. */
     static JsonObject of(List<Operation> table) {
         return new OpenApi().describe(table);
     }
@@ -44,8 +43,9 @@ final class OpenApi {
         info.addProperty("version", "1");
         info.addProperty(
                 DESCRIPTION,
-                "Watches and steers a platform. Roles: a viewer looks, an operator acts on what"
-                        + " runs, an admin changes configurations, cuts power and gives tokens.");
+                "Monitors and controls a platform. Roles: a viewer has read-only"
+ + " access, an operator acts on running services, an admin changes"
+ + " configurations, fences nodes and manages tokens.");
         JsonObject server = new JsonObject();
         server.addProperty("url", Api.BASE);
         JsonObject components = new JsonObject();
@@ -88,7 +88,7 @@ final class OpenApi {
         return json;
     }
 
-    /** {@code post nodes node standby} as one word. */
+    /** Returns the operation ID, such as {@code postNodesNodeStandby}. */
     private static String identifier(Operation operation) {
         StringBuilder word = new StringBuilder(operation.method().name().toLowerCase(Locale.ROOT));
         for (String segment : operation.path().split("[^A-Za-z0-9]+", -1)) {
@@ -136,14 +136,14 @@ final class OpenApi {
                 type == Reply.Stream.class
                         ? content("text/event-stream", Schemas.simple("string"))
                         : content(JSON, schemas.of(type));
-        responses.add("200", response("It was done.", done));
+        responses.add("200", response("Success.", done));
         if (type == Outcome.class) {
             responses.add(
-                    "409", response("It was not done, and why.", content(JSON, schemas.of(type))));
+                    "409", response("The action was not performed; the body gives the reason.", content(JSON, schemas.of(type))));
         }
         responses.add(
                 "default",
-                response("Why not, and what to do.", content(JSON, schemas.of(Json.Fault.class))));
+                response("An error, with advice.", content(JSON, schemas.of(Json.Fault.class))));
         return responses;
     }
 
@@ -185,7 +185,7 @@ final class OpenApi {
         session.addProperty("in", "cookie");
         session.addProperty("name", "aplomb-session");
         session.addProperty(
-                DESCRIPTION, "Set by POST /session; the port that was asked for follows its name.");
+                DESCRIPTION, "Set by POST /session. The requested port is appended to the cookie name.");
         JsonObject schemes = new JsonObject();
         schemes.add("token", token);
         schemes.add("session", session);

@@ -8,17 +8,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One thing that the API can do.
- *
- * @param path below the base path, with names in braces: {@code /nodes/{node}/standby}
- * @param role who may; empty for everybody
- * @param summary one sentence for a person
- * @param queries what the address may say after its question mark
- * @param body the record that the request's JSON is read into; empty for none
- * @param answer the type whose JSON is answered
- * @param note when the audit log hears of it
- */
+/** One API endpoint. @param path the path below the base path, with placeholders in braces: {@code /nodes/{node}/standby} @param role the required role; empty for a public operation @param summary a one-sentence description @param queries the supported query parameters @param body the record type of the request body; empty if there is none @param answer the type of the response body @param note when the call is written to the audit log */
 record Operation(
         Method method,
         String path,
@@ -30,7 +20,7 @@ record Operation(
         Note note,
         Handler handler) {
 
-    /** Of HTTP. */
+    /** HTTP methods. */
     enum Method {
         GET,
         POST,
@@ -38,44 +28,40 @@ record Operation(
         DELETE
     }
 
-    /** When the audit log hears of an operation. Refusals for want of a role are always noted. */
+    /** When a call is written to the audit log. Refusals for an insufficient role are always audited. */
     enum Note {
-        /** It changes nothing. */
+        /** Not audited: the operation changes nothing. */
         NEVER,
-        /** It changes nothing but who knows something. */
+        /** Audited afterwards: the operation only discloses information. */
         AFTER,
-        /** It is on disk before anything is done. */
+        /** Audited durably before anything is done. */
         BEFORE
     }
 
-    /**
-     * Something after the question mark; never needed.
-     *
-     * @param example also what counts where it is missing
-     */
+    /** An optional query parameter. @param example an example value, which is also the default */
     record Query(String name, Kind kind, String example, String summary) {}
 
-    /** What a query's value is. */
+    /** The type of a query parameter. */
     enum Kind {
-        /** A whole number from 1. */
+        /** A positive integer. */
         NUMBER,
-        /** {@code 90s}, {@code 15m}, {@code 24h}, {@code 30d}. */
+        /** A time span: {@code 90s}, {@code 15m}, {@code 24h}, {@code 30d}. */
         TIME
     }
 
-    /** Does it. */
+    /** The implementation of an operation. */
     @FunctionalInterface
     interface Handler {
-        /** Throws {@link IOException} where a machine does not answer. */
-        Reply answer(Call call) throws IOException, RefusedException;
+        /** Executes the call. @throws IOException if a machine does not respond */
+        Reply handle(Call call) throws IOException, RefusedException;
     }
 
-    /** The path's pieces; those in braces are names. */
+    /** Returns the path segments, including placeholders. */
     List<String> segments() {
         return List.of(path.substring(1).split("/", -1));
     }
 
-    /** Whether a piece of the path stands for a name. */
+    /** Returns whether a path segment is a placeholder. */
     static boolean isName(String segment) {
         return segment.startsWith("{");
     }

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The table, written one operation after the other. */
+/** Builder of the API's routing table. */
 final class Operations {
 
     private final List<Operation> table = new ArrayList<>();
 
-    /** All that the API can do. */
+    /** Returns all operations of the API. */
     static List<Operation> of(Services services) {
         Operations operations = new Operations();
         new AccessOperations(services).addTo(operations);
@@ -37,12 +37,12 @@ final class Operations {
         return List.copyOf(operations.table);
     }
 
-    /** Something that is only looked at. */
+    /** Adds a read-only operation. */
     void get(String path, Role role, String summary, Type answer, Handler handler) {
         get(path, role, summary, List.of(), answer, handler);
     }
 
-    /** Something that is only looked at, and depends on more than its path. */
+    /** Adds a read-only operation with query parameters. */
     void get(
             String path,
             Role role,
@@ -63,7 +63,6 @@ final class Operations {
                         handler));
     }
 
-    /** Any other. */
     void add(Operation operation) {
         table.add(operation);
     }

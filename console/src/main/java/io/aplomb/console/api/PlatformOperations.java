@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** How all stands and stood. */
+/** API operations that report the current and past status of the platform. */
 final class PlatformOperations {
 
     private static final Duration DAY = Duration.ofDays(1);
@@ -21,7 +21,7 @@ final class PlatformOperations {
     private static final int HOUR_S = 3_600;
     private static final int LINES = 200;
 
-    /** As much as a person scrolls through; more is for the machine's own tools. */
+    /** Enough for interactive reading; use the machine's own tools for more. */
     private static final int MAX_LINES = 5_000;
 
     private final Services services;
@@ -30,27 +30,27 @@ final class PlatformOperations {
         this.services = services;
     }
 
-    /** Lines of a log, oldest first. */
+    /** Log lines, oldest first. */
     record Lines(List<String> lines) {}
 
     void addTo(Operations table) {
         table.get(
                 "/platform",
                 Role.VIEWER,
-                "How all machines, proxies and cluster resources stand now.",
+                "Returns the status of all machines, proxies and cluster resources.",
                 Picture.class,
                 _ -> Json.reply(services.live().picture()));
         table.get(
                 "/events",
                 Role.VIEWER,
-                "The same as a stream of server-sent events: a whole picture, then what changes.",
+                "Streams the status as server-sent events: a full snapshot, then patches.",
                 Reply.Stream.class,
                 this::events);
         table.get(
                 "/statistics",
                 Role.VIEWER,
-                "An hour of every frontend and backend, for plots.",
-                List.of(new Query("seconds", Kind.NUMBER, "3600", "how far back")),
+                "Returns up to an hour of statistics for every frontend and backend.",
+                List.of(new Query("seconds", Kind.NUMBER, "3600", "period up to now")),
                 Plots.class,
                 call ->
                         Json.reply(
@@ -60,33 +60,33 @@ final class PlatformOperations {
         table.get(
                 "/timeline",
                 Role.VIEWER,
-                "Incidents, newest first, with what each phase of them cost.",
-                List.of(new Query("since", Kind.TIME, "24h", "how far back")),
+                "Returns the incidents, newest first, with the duration of each phase.",
+                List.of(new Query("since", Kind.TIME, "24h", "period up to now")),
                 JsonArray.class,
                 call -> Json.text(services.platform().incidents(call.time("since", DAY))));
         table.get(
                 "/availability",
                 Role.VIEWER,
-                "Measured availability of every monitored service.",
-                List.of(new Query("since", Kind.TIME, "30d", "how far back")),
+                "Returns the measured availability of every monitored service.",
+                List.of(new Query("since", Kind.TIME, "30d", "period up to now")),
                 JsonObject.class,
                 call -> Json.text(services.platform().availability(call.time("since", MONTH))));
         table.get(
                 "/findings",
                 Role.VIEWER,
-                "What aplomb doctor finds on every machine.",
+                "Returns the findings of aplomb doctor for every machine.",
                 JsonArray.class,
                 _ -> Json.text(services.platform().findings()));
         table.get(
                 "/logs/{machine}",
                 Role.OPERATOR,
-                "The newest lines of what a machine's processes log.",
-                List.of(new Query("lines", Kind.NUMBER, "200", "how many")),
+                "Returns the latest log lines of a machine's processes.",
+                List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
                 Lines.class,
                 this::log);
     }
 
-    /** Ends when he logs out, or his token is taken away. */
+    /** Opens an event stream, which ends when the caller logs out or the token is removed. */
     private Reply events(Call call) {
         return services.live().stream(
                 () -> services.door().stillKnows(call.request()), call.request().takesGzip());

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** JSON Schema (2020-12, that of OpenAPI 3.1) of the types that the API reads and writes. */
+/** Generates JSON Schema 2020-12, as used by OpenAPI 3.1, for the API's request and response types. Not thread-safe. */
 final class Schemas {
 
     private static final String REFERENCE = "#/components/schemas/";
@@ -23,12 +23,12 @@ final class Schemas {
     private final JsonObject named = new JsonObject();
     private final Map<String, Class<?>> owners = new HashMap<>();
 
-    /** All records and enums so far, by their names. */
+    /** Returns the schemas of all records and enums seen so far, by name. */
     JsonObject named() {
         return named;
     }
 
-    /** The schema of a type, by reference where it is a record or an enum. */
+    /** Returns the schema of a type, as a reference for records and enums. */
     JsonObject of(Type type) {
         if (type instanceof ParameterizedType generic) {
             Type element = generic.getActualTypeArguments()[0];
@@ -86,7 +86,7 @@ final class Schemas {
     }
 
     private JsonObject members(Class<?> type) {
-        Check.argument(type.isRecord(), "no record: " + type);
+        Check.argument(type.isRecord(), "not a record: " + type);
         JsonObject properties = new JsonObject();
         JsonArray required = new JsonArray();
         for (RecordComponent component : type.getRecordComponents()) {

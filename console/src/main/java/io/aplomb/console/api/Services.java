@@ -7,11 +7,10 @@ import io.aplomb.console.audit.AuditLog;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.console.live.Live;
 
-/** What operations are made of. */
+/** The dependencies of the API operations. */
 public record Services(
         Platform platform, Live live, TokenStore tokens, Sessions sessions, AuditLog audit) {
 
-    /** Who may come in. */
     Door door() {
         return new Door(tokens, sessions);
     }

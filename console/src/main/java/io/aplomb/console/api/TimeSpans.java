@@ -5,26 +5,26 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code 90s}, {@code 15m}, {@code 24h}, {@code 30d}. */
+/** Parser for time spans such as {@code 90s}, {@code 15m}, {@code 24h} and {@code 30d}. */
 final class TimeSpans {
 
-    /** For those who write one. */
+    /** The syntax, also published in the OpenAPI description. */
     static final String PATTERN = "^([1-9][0-9]{0,8})([smhd])$";
 
     private static final Pattern FORM = Pattern.compile(PATTERN);
 
-    /** Longer than anything is kept. */
+    /** Exceeds every retention period. */
     private static final Duration LONGEST = Duration.ofDays(3660);
 
     private TimeSpans() {}
 
-    /** The time of that text. */
+    /** Parses a time span, capped at about ten years. @param name the parameter name for the error message */
     static Duration read(String name, String text) throws RefusedException {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new RefusedException(
                     RefusedException.BAD_REQUEST,
-                    name + " is to be a time such as 90s, 15m, 24h or 30d, not '" + text + "'.",
+                    name + " must be a time such as 90s, 15m, 24h or 30d, not '" + text + "'.",
                     "");
         }
         long number = Long.parseLong(matcher.group(1));

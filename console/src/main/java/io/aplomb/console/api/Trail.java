@@ -22,24 +22,21 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has operations done so that the audit log knows of them. */
+/** Executes API operations and records them in the audit log. Thread-safe. */
 final class Trail {
 
     private static final Logger LOG = LoggerFactory.getLogger(Trail.class);
 
-    /** Of a request's body: one is secret, the other long and in the history. */
+    /** Body fields that are not logged: the token is secret, and the text is long and kept in the history. */
     private static final Set<String> UNTOLD = Set.of("token", "text");
 
     private static final String RETRY_AFTER_S = "60";
     private static final int FIRST_FAILURE = 400;
 
-    /** Wrong tokens a minute that are answered and noted one by one. */
+    /** Invalid tokens per minute and address that are handled and logged individually. */
     private static final int WRONG_TOKENS = 10;
 
-    /**
-     * Refusals a minute of somebody who is known that are noted one by one. Who may only look could
-     * else fill the log until it forgets what others did.
-     */
+    /** Refusals per minute that are logged for one user. Without a limit, a viewer could flood the log until other users' entries are rotated out. */
     private static final int EXCESSES = 100;
 
     private final AuditLog audit;
@@ -54,10 +51,10 @@ final class Trail {
         this.excesses = new Attempts(clock, EXCESSES);
     }
 
-    /** Does it, with its begin and its end in the log where it is to be noted. */
+    /** Executes the operation and audits it as its audit mode requires. */
     Reply follow(Operation operation, Call call) throws IOException, RefusedException {
         return switch (operation.note()) {
-            case NEVER -> operation.handler().answer(call);
+            case NEVER -> operation.handler().handle(call);
             case AFTER -> noteAfter(operation, call);
             case BEFORE -> noteBefore(operation, call);
         };
@@ -66,11 +63,11 @@ final class Trail {
     private Reply noteAfter(Operation operation, Call call) throws IOException, RefusedException {
         Reply reply;
         try {
-            reply = operation.handler().answer(call);
+            reply = operation.handler().handle(call);
         } catch (RefusedException refused) {
             throw refused(operation, call.request(), call.caller(), refused);
         }
-        // Who logs in is known only now.
+        // The caller of a login is known only afterwards.
         Optional<Caller> caller =
                 operation.answer() == Caller.class ? answered(reply, Caller.class) : call.caller();
         note(author(call.request(), caller), what(call), outcome(operation, reply));
@@ -86,9 +83,9 @@ final class Trail {
                     "The audit log cannot be written, so nothing was done: " + full.getMessage(),
                     full);
         }
-        String outcome = "failed by a mistake of the console";
+        String outcome = "failed with an internal error";
         try {
-            Reply reply = operation.handler().answer(call);
+            Reply reply = operation.handler().handle(call);
             outcome = outcome(operation, reply);
             return reply;
         } catch (RefusedException refused) {
@@ -102,7 +99,7 @@ final class Trail {
         }
     }
 
-    /** What was done is done, even where its end cannot be noted. */
+    /** Records the outcome. A write error is only logged, since the action has already happened. */
     private void end(Deed deed, String outcome) {
         try {
             audit.end(deed, outcome);
@@ -111,12 +108,7 @@ final class Trail {
         }
     }
 
-    /**
-     * Notes a refusal where it says something about somebody: he showed a wrong token, wanted what
-     * he may not, or wanted to change something in a way that cannot be.
-     *
-     * @return what to answer
-     */
+    /** Audits a refusal if it is relevant to security: an invalid token, an insufficient role, or an invalid request for a change. @return the error to send */
     RefusedException refused(
             Operation operation, Request request, Optional<Caller> caller, RefusedException refused)
             throws IOException {
@@ -126,8 +118,8 @@ final class Trail {
         if (wrongToken && !attempts.wrong(request.from())) {
             return new RefusedException(
                     RefusedException.TOO_MANY,
-                    "Too many wrong tokens came from this address.",
-                    "Stop the program that goes on with an old token.",
+                    "Too many invalid tokens from this address.",
+                    "Stop the program that keeps retrying with an old token.",
                     Map.of("Retry-After", RETRY_AFTER_S));
         }
         boolean excess =
@@ -138,7 +130,7 @@ final class Trail {
         return refused;
     }
 
-    /** Notes what another site's page had a browser send, as long as it is not too much. */
+    /** Audits a cross-site request, subject to the rate limit. */
     void foreign(Request request, RefusedException refused) throws IOException {
         if (attempts.wrong(request.from())) {
             note(author(request, Optional.empty()), what(request), "refused: " + refused.reason());

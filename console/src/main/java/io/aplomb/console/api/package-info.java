@@ -1,7 +1,4 @@
-/**
- * The API: one table of operations, by which requests are routed, read and allowed, and of which
- * the OpenAPI description is made.
- */
+/** The REST API. One table of operations drives routing, parsing, authorization and the OpenAPI description. */
 @NullMarked
 package io.aplomb.console.api;
 

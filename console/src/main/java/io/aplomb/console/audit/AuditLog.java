@@ -19,21 +19,17 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who did what, one JSON object a line, on disk before the deed begins. {@code audit.log} is the
- * newest file; when it is full it becomes {@code audit.log.1}, and so on. Several processes may
- * write: the console, and its command line. Any thread.
- */
+/** Audit log with one JSON object per line, synced to disk before the audited action starts. {@code audit.log} is the current file; when full, it is rotated to {@code audit.log.1}, and so on. The console and its command line may write concurrently. Thread-safe. */
 public final class AuditLog {
 
     private static final String FILE = "audit.log";
     private static final String LOCK_FILE = "audit.lock";
     private static final int KEPT_FILES = 10;
 
-    /** Some 50,000 lines. */
+    /** About 50,000 lines. */
     static final int FILE_BYTES = 10 * 1024 * 1024;
 
-    /** Nothing that somebody sends makes a line longer than this. */
+    /** Client-supplied text is truncated to this length. */
     private static final int MAX_TEXT_CHARS = 1_000;
 
     private static final int IDS_PER_MS = 1_000;
@@ -42,27 +38,27 @@ public final class AuditLog {
     private final int fileBytes;
     private final Gson gson = new GsonBuilder().disableHtmlEscaping().create();
 
-    /** Another one in each process, so that deeds of one moment are not taken for one. */
+    /** Random per process, so that entries written by two processes in the same millisecond are unlikely to share an ID. */
     private final int firstOfMs = ThreadLocalRandom.current().nextInt(IDS_PER_MS);
 
     private long lastId;
 
-    /** Who it was, as {@link Deed} has it. */
+    /** The author of an action; see {@link Deed} for the components. */
     public record Author(String name, String role, String from) {}
 
-    /** Goes on with the log of that folder, which is there. */
+    /** Opens or creates the log in an existing directory. */
     public AuditLog(Path folder) throws IOException {
         this(folder, FILE_BYTES);
     }
 
-    /** With files of another size. */
+    /** Opens the log with a custom rotation size. */
     AuditLog(Path folder, int fileBytes) throws IOException {
         this.folder = folder;
         this.fileBytes = fileBytes;
-        PrivateFiles.present(file(0)); // who cannot write it hears of it now
+        PrivateFiles.present(file(0)); // Fail early if the log cannot be created.
     }
 
-    /** Where the last whole line ends: a power cut may have left a half one. */
+    /** Returns the end of the last complete line; a power failure may have left a partial one. */
     private static long end(FileChannel channel) throws IOException {
         ByteBuffer octet = ByteBuffer.allocate(1);
         long end = channel.size();
@@ -76,12 +72,12 @@ public final class AuditLog {
         return end;
     }
 
-    /** Notes that something is about to be done; it must not be done when this throws. */
+    /** Records that an action is about to start. The caller must not perform it if this method throws. */
     public Deed begin(Author author, long atMs, String what) throws IOException {
         return note(author, atMs, what, Deed.BEGUN);
     }
 
-    /** Notes something as a whole. */
+    /** Records an action together with its outcome. */
     public synchronized Deed note(Author author, long atMs, String what, String outcome)
             throws IOException {
         lastId = Math.max(lastId + 1, atMs * IDS_PER_MS + firstOfMs);
@@ -98,12 +94,12 @@ public final class AuditLog {
         return deed;
     }
 
-    /** Notes what came of it. */
+    /** Records the outcome of an action. */
     public synchronized void end(Deed deed, String outcome) throws IOException {
         write(deed.ended(shortened(outcome)));
     }
 
-    /** The newest deeds, newest first, each as it stands now. */
+    /** Returns the latest entries, newest first, each with its latest outcome. */
     public synchronized List<Deed> newest(int count) throws IOException {
         Map<Long, Deed> deeds = new LinkedHashMap<>();
         for (int number = 0; number <= KEPT_FILES && deeds.size() < count; number++) {
@@ -111,13 +107,14 @@ public final class AuditLog {
             if (!Files.exists(file)) {
                 break;
             }
-            // Not readAllLines: a power cut may have left half a character.
+            // Not readAllLines: a power failure may have left a truncated character.
             String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             List<String> lines = text.lines().toList();
             for (String line : lines.reversed()) {
                 Deed deed = read(line);
                 if (deed != null && deeds.size() < count) {
-                    deeds.putIfAbsent(deed.id(), deed); // its end comes before its begin
+                    // In reverse order, the final line is seen first.
+                    deeds.putIfAbsent(deed.id(), deed);
                 }
             }
         }
@@ -126,7 +123,7 @@ public final class AuditLog {
         return sorted;
     }
 
-    /** Null for a line that a power cut left half written. */
+    /** Parses a line. Returns null if a power failure truncated it. */
     private @Nullable Deed read(String line) {
         try {
             return gson.fromJson(line, Deed.class);
@@ -149,7 +146,7 @@ public final class AuditLog {
         }
     }
 
-    /** After the last whole line: what a cut or a full disk left half written goes. */
+    /** Appends after the last complete line, discarding any partial line left by a power failure or a full disk. */
     private static void append(FileChannel log, ByteBuffer line) throws IOException {
         long end = end(log);
         log.truncate(end).position(end);

@@ -1,24 +1,13 @@
 package io.aplomb.console.audit;
 
-/**
- * What somebody wanted, and what came of it.
- *
- * @param id the same in both lines of a deed: that of its begin and that of its end
- * @param atMs when he asked, in milliseconds since 1970
- * @param who the name of his token, or of the user of a terminal; empty where nobody knows
- * @param role {@code viewer}, {@code operator}, {@code admin}; empty where nobody knows
- * @param from his address; {@code terminal} for the command line
- * @param what method, path and what else matters of the request
- * @param outcome {@code begun}, {@code done}, {@code not done} or {@code refused}, with the reason.
- *     One that stays {@code begun} was cut off: nobody knows whether it was done
- */
+/** An audited request and its outcome. @param id shared by the two lines that record the start and the end of an action @param atMs the time of the request, in epoch milliseconds @param who the token name, or the user name for the command line; empty if unknown @param role {@code viewer}, {@code operator} or {@code admin}; empty if unknown @param from the client address, or {@code terminal} for the command line @param what the method, path and relevant body fields @param outcome {@code begun}, {@code done}, {@code not done} or {@code refused}, with the reason. An action that remains {@code begun} was interrupted, and its result is unknown */
 public record Deed(
         long id, long atMs, String who, String role, String from, String what, String outcome) {
 
-    /** It is under way. */
+    /** The outcome of an action in progress. */
     public static final String BEGUN = "begun";
 
-    /** The same with what came of it. */
+    /** Returns a copy with the final outcome. */
     Deed ended(String outcome) {
         return new Deed(id, atMs, who, role, from, what, outcome);
     }

@@ -1,4 +1,4 @@
-/** Who did what: a log that can be read by people and programs, and is written before the deed. */
+/** The audit log, readable by operators and programs and written before each action. */
 @NullMarked
 package io.aplomb.console.audit;
 

@@ -8,87 +8,49 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What the console knows of the platform and can do to it. Every method may be called from any
- * thread and may block for some seconds; {@link IOException} means that the machine or process
- * asked for does not answer, with the reason for a person.
- */
+/** The console's interface to the platform. Every method is thread-safe and may block for several seconds. An {@link IOException} means that the target machine or process does not respond; its message is suitable for the operator. */
 public interface Platform {
 
-    /** How all stands now. A machine that does not answer is in it, as unreachable. */
+    /** Returns the current status. Machines that do not respond are included as unreachable. */
     Picture picture() throws IOException;
 
-    /**
-     * Does what a person wants.
-     *
-     * @param author who it is, for the history
-     */
+    /** Executes an operator action. @param author the user name to record in the history */
     Outcome act(Action action, String author) throws IOException;
 
-    /**
-     * The incidents of the time that ends now, newest first, as JSON: an array of what {@code
-     * aplomb timeline --json} tells of each.
-     */
+    /** Returns the incidents of the given period up to now, newest first, as a JSON array in the format of {@code aplomb timeline --json}. */
     String incidents(Duration since) throws IOException;
 
-    /** Availability of every service over a time that ends now, as JSON. */
+    /** Returns the availability of every service over the given period up to now, as JSON. */
     String availability(Duration since) throws IOException;
 
-    /** What {@code aplomb doctor} finds on every machine, as JSON. */
+    /** Returns the findings of {@code aplomb doctor} for every machine, as JSON. */
     String findings() throws IOException;
 
-    /** Configurations of all machines. */
+    /** Returns the configuration documents of all machines. */
     List<Document> documents() throws IOException;
 
-    /**
-     * The text of a configuration.
-     *
-     * @param version of its history; empty for what is in force
-     */
+    /** Returns the text of a configuration. @param version a version from its history; empty for the active one */
     String text(DocumentName document, Optional<Integer> version) throws IOException;
 
-    /** Its history, newest first. */
+    /** Returns the history of a configuration, newest first. */
     List<Version> versions(DocumentName document) throws IOException;
 
-    /** Whether a text would do there; nothing changes. */
+    /** Validates a text for the given configuration without applying it. */
     Outcome check(DocumentName document, String text) throws IOException;
 
-    /**
-     * Puts a text in force on all machines named, or on none: where one of them refuses it, the
-     * others get back what they had.
-     *
-     * @param seen the version that the person had before him; where another one is in force by now,
-     *     nothing is done
-     * @param why in the person's words
-     */
+    /** Applies a text to all named configurations or to none: if one machine rejects it, the others are rolled back. @param seen the version that the user edited; nothing is applied if another version has become active @param why the user's reason for the change */
     Outcome apply(List<DocumentName> documents, int seen, String text, String author, String why)
             throws IOException;
 
-    /** The newest lines of what a machine's processes log, oldest first. */
+    /** Returns the latest log lines of a machine's processes, oldest first. */
     List<String> log(String machine, int lines) throws IOException;
 
-    /**
-     * A configuration on a machine.
-     *
-     * @param name {@code haproxy.cfg}, {@code keepalived.conf}, {@code mon.cf}, {@code cluster}: of
-     *     the file that a process was started with; of several of one name, with more of their path
-     */
+    /** Identifies a configuration on a machine. @param name {@code cluster}, or the name of the file that a process was started with ({@code haproxy.cfg}, {@code keepalived.conf}, {@code mon.cf}), with parent directories if needed to make it unique */
     record DocumentName(String machine, String name) {}
 
-    /**
-     * A configuration in force.
-     *
-     * @param language {@code haproxy}, {@code keepalived}, {@code mon}, {@code cib}
-     */
+    /** An active configuration. @param language {@code haproxy}, {@code keepalived}, {@code mon} or {@code cib} */
     record Document(DocumentName name, String language, Version current) {}
 
-    /**
-     * One state of a configuration.
-     *
-     * @param number from 1
-     * @param atMs in milliseconds since 1970
-     * @param author empty where the file was changed by other means
-     * @param why in the person's words; may be empty
-     */
+    /** One version of a configuration. @param number the version number, from 1 @param atMs the time of the change, in epoch milliseconds @param author empty if the file was changed by other means @param why the author's reason; may be empty */
     record Version(int number, long atMs, String author, String why) {}
 }

@@ -6,10 +6,10 @@ import java.io.UncheckedIOException;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** What goes over the line, made smaller as RFC 1952 has it. */
+/** Gzip compression (RFC 1952) of response bodies and event streams. */
 public final class Gzip {
 
-    /** The name of the coding. */
+    /** The name of the content coding. */
     public static final String NAME = "gzip";
 
     private static final int LEVEL = 4;
@@ -17,26 +17,23 @@ public final class Gzip {
 
     private Gzip() {}
 
-    /** All of it. */
+    /** Compresses a complete body. */
     public static byte[] whole(byte[] plain) {
         var octets = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(octets)) {
             gzip.write(plain);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("nothing is written but memory", impossible);
+            throw new UncheckedIOException("in-memory streams do not fail", impossible);
         }
         return octets.toByteArray();
     }
 
-    /** What a stream of pieces begins with: section 2.3, without a name and a time. */
+    /** Returns the header that starts a stream (RFC 1952, section 2.3), without file name or timestamp. */
     public static byte[] head() {
         return new byte[] {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     }
 
-    /**
-     * A piece of a stream. It names nothing that stood before it and ends with an octet (RFC 1951,
-     * section 3.2.4), so the same piece fits into every stream and is made but once.
-     */
+    /** Compresses one chunk of a stream. The result has no back-references to earlier data and ends on a byte boundary (RFC 1951, section 3.2.4), so it can be compressed once and sent on every stream. */
     public static byte[] piece(byte[] plain) {
         try (Deflater deflater = new Deflater(LEVEL, true)) {
             deflater.setInput(plain);

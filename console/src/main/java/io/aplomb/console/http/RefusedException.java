@@ -2,40 +2,40 @@ package io.aplomb.console.http;
 
 import java.util.Map;
 
-/** A request that is answered with why not. The message is for a person. */
+/** Signals that a request fails with an HTTP error status. The message is shown to the user. */
 public final class RefusedException extends Exception {
 
-    /** It says something that cannot be. */
+    /** The request is invalid. */
     public static final int BAD_REQUEST = 400;
 
-    /** Nobody knows who asks. */
+    /** The caller is not authenticated. */
     public static final int UNAUTHORIZED = 401;
 
-    /** Who asks may not have it. */
+    /** The caller lacks permission. */
     public static final int FORBIDDEN = 403;
 
-    /** There is nothing of that name. */
+    /** The named object does not exist. */
     public static final int NOT_FOUND = 404;
 
-    /** That cannot be done to it. */
+    /** The path does not support the method. */
     public static final int METHOD_NOT_ALLOWED = 405;
 
     /** The body is too long. */
     public static final int TOO_LARGE = 413;
 
-    /** The body is not of the kind that is read here. */
+    /** The body has an unsupported media type. */
     public static final int UNSUPPORTED_TYPE = 415;
 
-    /** The name asked for is not one of this console. */
+    /** The requested host name is not one of this console's. */
     public static final int MISDIRECTED = 421;
 
-    /** Too often in a short time. */
+    /** The rate limit is exceeded. */
     public static final int TOO_MANY = 429;
 
-    /** Our fault. */
+    /** An internal error occurred. */
     public static final int BUG = 500;
 
-    /** Whoever has to answer does not. */
+    /** A required machine or process does not respond. */
     public static final int UNAVAILABLE = 503;
 
     private static final long serialVersionUID = 1L;
@@ -44,16 +44,12 @@ public final class RefusedException extends Exception {
     private final String advice;
     private final transient Map<String, String> fields;
 
-    /**
-     * @param advice what to do; may be empty
-     */
+    /** @param advice how the user can proceed; may be empty */
     public RefusedException(int status, String message, String advice) {
         this(status, message, advice, Map.of());
     }
 
-    /**
-     * @param fields more of the answer's head
-     */
+    /** @param fields additional response headers */
     public RefusedException(int status, String message, String advice, Map<String, String> fields) {
         super(message);
         this.status = status;
@@ -61,22 +57,22 @@ public final class RefusedException extends Exception {
         this.fields = Map.copyOf(fields);
     }
 
-    /** Of HTTP. */
+    /** Returns the HTTP status code. */
     public int status() {
         return status;
     }
 
-    /** What to do; may be empty. */
+    /** Returns how the user can proceed; may be empty. */
     public String advice() {
         return advice;
     }
 
-    /** More of the answer's head. */
+    /** Returns additional response headers. */
     public Map<String, String> fields() {
         return fields;
     }
 
-    /** The message, never null. */
+    /** Returns the message, never null. */
     public String reason() {
         return String.valueOf(getMessage());
     }

@@ -4,22 +4,21 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** An answer. */
+/** An HTTP response. */
 public sealed interface Reply {
 
-    /** Of HTTP. */
+    /** Returns the status code. */
     int status();
 
-    /** The head's fields. */
+    /** Returns the header fields. */
     Map<String, String> fields();
 
-    /** The same with one more field. */
+    /** Returns a copy with one more header field. */
     Reply with(String name, String value);
 
-    /** An answer that is there as a whole; its octets are not changed by anybody. */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares answers
+    /** A response with a complete body, which callers must not modify. */
+    @SuppressWarnings("ArrayRecordComponent") // Responses are never compared.
     record Whole(int status, Map<String, String> fields, byte[] body) implements Reply {
-        /** Keeps a copy of the fields. */
         public Whole {
             fields = Map.copyOf(fields);
         }
@@ -30,11 +29,10 @@ public sealed interface Reply {
         }
     }
 
-    /** An answer that goes on until one side has enough. */
+    /** A streaming response that lasts until either side closes it. */
     record Stream(Map<String, String> fields, Source source) implements Reply {
         private static final int OK = 200;
 
-        /** Keeps a copy of the fields. */
         public Stream {
             fields = Map.copyOf(fields);
         }
@@ -50,17 +48,17 @@ public sealed interface Reply {
         }
     }
 
-    /** Writes a stream on the connection's own thread; returns when it is over. */
+    /** Writes a stream on the connection's thread and returns when it ends. */
     @FunctionalInterface
     interface Source {
-        /** Throws when the client has gone or is too slow. */
+        /** Writes the stream. @throws IOException if the client has disconnected or is too slow */
         void writeTo(Outlet outlet) throws IOException, InterruptedException;
     }
 
-    /** Where a stream goes. */
+    /** The destination of a stream. */
     @FunctionalInterface
     interface Outlet {
-        /** Returns when all of it is on its way. */
+        /** Writes and flushes the bytes, blocking if necessary. */
         void send(byte[] octets) throws IOException;
     }
 

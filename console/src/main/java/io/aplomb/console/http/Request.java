@@ -12,14 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * A request whose head has been read.
- *
- * @param path as it was sent, with its percent signs
- * @param query the same, without the question mark; empty for none
- * @param from the client's address
- * @param encrypted whether it came by TLS
- */
+/** An HTTP request whose head has been read. @param path the raw, percent-encoded path @param query the raw query without the question mark; empty if there is none @param from the client's address @param encrypted whether the request arrived over TLS */
 public record Request(
         String method,
         String path,
@@ -29,21 +22,19 @@ public record Request(
         boolean encrypted,
         InputStream content) {
 
-    /**
-     * Beyond the longest name that anybody gives; keeps a query from becoming a table of millions.
-     */
+    /** More than any client needs; bounds the size of the parameter map. */
     private static final int MAX_PARAMETERS = 32;
 
-    /** With a weight other than 0. */
+    /** Matches gzip with a nonzero quality value. */
     private static final Pattern GZIP =
             Pattern.compile("gzip(\\s*;\\s*q=(1.*|0\\.0*[1-9].*))?", Pattern.CASE_INSENSITIVE);
 
-    /** A field of the head; the first one where it was sent several times. */
+    /** Returns the first value of a header field. */
     public Optional<String> field(String name) {
         return Optional.ofNullable(headers.getFirst(name));
     }
 
-    /** Whether the client takes answers in gzip (RFC 9110, section 12.5.3). */
+    /** Returns whether the client accepts gzip (RFC 9110, section 12.5.3). */
     public boolean takesGzip() {
         for (String coding : field("Accept-Encoding").orElse("").split(",", -1)) {
             if (GZIP.matcher(coding.strip()).matches()) {
@@ -53,7 +44,7 @@ public record Request(
         return false;
     }
 
-    /** The path's segments, decoded. {@code /a/b%2Fc} has {@code a} and {@code b/c}. */
+    /** Returns the decoded path segments: {@code /a/b%2Fc} yields {@code a} and {@code b/c}. */
     public List<String> segments() throws RefusedException {
         String[] raw = path.substring(1).split("/", -1);
         String[] decoded = new String[raw.length];
@@ -63,7 +54,7 @@ public record Request(
         return List.of(decoded);
     }
 
-    /** What the query says, by name. */
+    /** Returns the decoded query parameters. */
     public Map<String, String> parameters() throws RefusedException {
         Map<String, String> parameters = new LinkedHashMap<>();
         if (query.isEmpty()) {
@@ -77,20 +68,20 @@ public record Request(
         return parameters;
     }
 
-    /** All that follows the head. */
+    /** Reads the body. @throws RefusedException if it exceeds the limit or is truncated */
     public byte[] body(int maxBytes) throws RefusedException {
         try {
             byte[] body = content.readNBytes(maxBytes + 1);
             if (body.length > maxBytes) {
                 throw new RefusedException(
                         RefusedException.TOO_LARGE,
-                        "The request is longer than " + maxBytes + " octets.",
+                        "The request is longer than " + maxBytes + " bytes.",
                         "");
             }
             return body;
         } catch (IOException cut) {
             throw new RefusedException(
-                    RefusedException.BAD_REQUEST, "The request ended before its end.", "");
+                    RefusedException.BAD_REQUEST, "The request body is truncated.", "");
         }
     }
 
@@ -100,7 +91,7 @@ public record Request(
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(
                     RefusedException.BAD_REQUEST,
-                    "The address has a percent sign without two hexadecimal digits.",
+                    "The URL has a percent sign without two hexadecimal digits.",
                     "Write %25 for a percent sign.");
         }
     }

@@ -16,36 +16,28 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The JDK's HTTP server with limits, one virtual thread for each request.
- *
- * <p>Its limits are read once in a process, when it is first loaded. So a process that serves the
- * console must not have set others before, above all none on the time of an answer: {@code
- * sun.net.httpserver.maxRspTime} would end streams of events.
- */
+/** Wrapper around the JDK's HTTP server that adds limits and uses one virtual thread per request. Thread-safe. <p>The JDK reads its limits from system properties once per process, when the server class is loaded. A process that serves the console must therefore not set others earlier. In particular, {@code sun.net.httpserver.maxRspTime} would terminate event streams. */
 public final class WebServer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
 
     private static final int BACKLOG = 64;
 
-    /** Browsers open six each, and each page of ours keeps one. */
+    /** Each browser opens up to six connections, and each console page keeps one open. */
     private static final int MAX_CONNECTIONS = 512;
 
     private static final int MAX_HEAD_BYTES = 32 * 1024;
     private static final int MAX_FIELDS = 100;
 
-    /** For the whole of a request, a configuration sent over a slow line too. */
+    /** Covers the whole request, including a configuration sent over a slow link. */
     private static final int REQUEST_LIMIT_S = 60;
 
     private static final int IDLE_LIMIT_S = 60;
 
-    /** For one write: a client that takes nothing for so long does not look any more. */
+    /** Limit for one write; a client that reads nothing for this long is considered gone. */
     private static final long WRITE_LIMIT_MS = 20_000;
 
-    /**
-     * What somebody has begun is not to be cut in the middle; managers of services wait for longer.
-     */
+    /** Time for requests in progress to finish on shutdown; service managers wait longer than this. */
     private static final int GRACE_S = 10;
 
     private static final int NO_BODY = -1;
@@ -53,7 +45,7 @@ public final class WebServer implements Closeable {
 
     private final HttpServer server;
 
-    /** One for each answer under way; fair, so that whoever takes all gets them. */
+    /** One permit per request in progress. Fair, so that shutdown can acquire all permits. */
     private final Semaphore turns = new Semaphore(MAX_CONNECTIONS, true);
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -61,10 +53,10 @@ public final class WebServer implements Closeable {
     private final Handler handler;
     private final boolean encrypted;
 
-    /** Answers requests, on their threads. */
+    /** Handles requests, each on its own thread. */
     @FunctionalInterface
     public interface Handler {
-        /** Throws nothing: mistakes are answers as well. */
+        /** Returns the response. Must not throw: errors are responses too. */
         Reply answer(Request request);
     }
 
@@ -74,7 +66,7 @@ public final class WebServer implements Closeable {
         this.handler = handler;
     }
 
-    /** Serves from now on, with TLS where a context is given. */
+    /** Starts the server, with TLS if a context is given. */
     public static WebServer open(
             InetSocketAddress address, Optional<SSLContext> tls, Handler handler)
             throws IOException {
@@ -104,7 +96,7 @@ public final class WebServer implements Closeable {
         System.setProperty(name, Integer.toString(value));
     }
 
-    /** Where it listens; the port is known here when 0 was asked for. */
+    /** Returns the listening address, with the actual port if 0 was requested. */
     public InetSocketAddress address() {
         return server.getAddress();
     }
@@ -113,7 +105,7 @@ public final class WebServer implements Closeable {
         try {
             turns.acquire();
         } catch (InterruptedException closed) {
-            throw new IOException("the console ends", closed);
+            throw new IOException("the console is shutting down", closed);
         }
         try {
             answer(exchange);
@@ -166,11 +158,11 @@ public final class WebServer implements Closeable {
             reply.source().writeTo(octets -> deadline.run(() -> write(exchange, octets)));
             deadline.run(exchange::close);
         } catch (InterruptedException stopped) {
-            // The exception tells the JDK's server to close the connection: nothing more is
-            // written to a client that does not read.
+            // The exception makes the JDK's server close the connection without writing any more
+            // to a client that does not read.
             throw new IOException("the stream was ended", stopped);
         } catch (IOException gone) {
-            LOG.debug("A viewer at {} is gone: {}", exchange.getRemoteAddress(), gone.getMessage());
+            LOG.debug("Viewer {} disconnected: {}", exchange.getRemoteAddress(), gone.getMessage());
             throw gone;
         }
     }
@@ -180,16 +172,13 @@ public final class WebServer implements Closeable {
         exchange.getResponseBody().flush();
     }
 
-    /**
-     * Begins no answer any more, waits some seconds for those under way, then ends all connections.
-     * The JDK's server could wait as well, but counts those who went away as being there for ever.
-     */
+    /** Stops accepting requests, waits a few seconds for those in progress, then closes all connections. The JDK's own graceful stop is not used because it keeps waiting for clients that have disconnected. */
     @Override
     public void close() {
         try {
             if (!turns.tryAcquire(MAX_CONNECTIONS, GRACE_S, TimeUnit.SECONDS)) {
                 LOG.warn(
-                        "The console ends, and does not wait for {} answers any more.",
+                        "The console is shutting down and abandons {} requests in progress.",
                         MAX_CONNECTIONS - turns.availablePermits());
             }
         } catch (InterruptedException hurried) {

@@ -6,11 +6,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Cuts off clients that do not read. The JDK's server knows but one limit for the whole of an
- * answer, which would end streams; here each write has its own. A write that takes longer is
- * interrupted, and an interrupted {@link java.nio.channels.SocketChannel} is closed.
- */
+/** Per-write timeout that disconnects clients which stop reading. The JDK's server only has a limit for the whole response, which would terminate streams. A write that takes too long is interrupted, which closes its {@link java.nio.channels.SocketChannel}. Thread-safe. */
 final class WriteDeadline implements Closeable {
 
     private final long limitMs;
@@ -22,13 +18,13 @@ final class WriteDeadline implements Closeable {
         this.limitMs = limitMs;
     }
 
-    /** Something that writes. */
+    /** A blocking write. */
     @FunctionalInterface
     interface Write {
         void run() throws IOException;
     }
 
-    /** Writes on the caller's thread, or throws when the limit is over. */
+    /** Runs the write on the calling thread. @throws IOException if it fails or times out */
     void run(Write write) throws IOException {
         Guard guard = new Guard(Thread.currentThread());
         var late = timer.schedule(guard::interrupt, limitMs, TimeUnit.MILLISECONDS);
@@ -45,7 +41,7 @@ final class WriteDeadline implements Closeable {
         var _ = timer.shutdownNow();
     }
 
-    /** Interrupts the write and never what the thread does after it. */
+    /** Interrupts the thread only while the write is in progress. */
     private static final class Guard {
         private final Thread writer;
         private boolean done;

@@ -1,7 +1,4 @@
-/**
- * HTTP/1.1 as the console needs it, on the JDK's own server: requests of limited size, answers, and
- * streams of events whose slow readers are cut off.
- */
+/** HTTP/1.1 for the console, built on the JDK's server: size-limited requests, responses, and event streams that disconnect slow readers. */
 @NullMarked
 package io.aplomb.console.http;
 

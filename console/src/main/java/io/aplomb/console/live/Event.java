@@ -7,10 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Something to tell, written when the first viewer wants it and only once, however many there are.
- * One thread at a time.
- */
+/** A server-sent event, serialized lazily and only once for all viewers. Not thread-safe. */
 final class Event {
 
     private final String name;
@@ -25,7 +22,7 @@ final class Event {
         this.data = data;
     }
 
-    /** As a part of the stream of one who takes gzip, or of one who does not. */
+    /** Returns the encoded event, optionally as a chunk of a gzip stream. */
     byte[] octets(boolean gzip) {
         byte[] text = plain;
         if (text == null) {

@@ -7,10 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Finds out which incidents are over since the last look. Each has a begin of its own; that may
- * move a little, as clocks of machines are compared better.
- */
+/** Detects the incidents that have ended since the previous poll. An incident is identified by its start time, which may shift slightly as clock alignment improves. Not thread-safe. */
 final class IncidentNews {
 
     private static final long SAME_MS = 1_000;
@@ -18,12 +15,7 @@ final class IncidentNews {
     private boolean looked;
     private long toldMs;
 
-    /**
-     * Those that are over and new, oldest first; none at the first look, for whoever comes then
-     * asks for the timeline.
-     *
-     * @param incidents as the platform tells them: an array, newest first
-     */
+    /** Returns the newly ended incidents, oldest first. The first poll returns none, because a new viewer fetches the timeline itself. @param incidents the platform's JSON array, newest first */
     List<JsonObject> since(String incidents) {
         List<JsonObject> news = new ArrayList<>();
         long newestMs = toldMs;
@@ -43,7 +35,7 @@ final class IncidentNews {
         return news;
     }
 
-    /** Nobody looks any more. */
+    /** Makes the next poll count as the first; called when the last viewer has left. */
     void pause() {
         looked = false;
     }

@@ -12,33 +12,24 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What changed between two trees, as JSON Patch (RFC 6902) with the operations {@code add}, {@code
- * remove} and {@code replace}.
- *
- * <p>Where most of an object or array changed it is replaced as a whole, if that is shorter than to
- * name all that did.
- *
- * <p>Arrays of objects with a {@code name} or {@code id} are compared by it: a server that is gone
- * costs one {@code remove}, not a replacement of all that stood after it.
- */
+/** Computes the difference between two JSON trees as a JSON Patch (RFC 6902) with the operations {@code add}, {@code remove} and {@code replace}. <p>An object or array is replaced as a whole if that is shorter than listing its changes. <p>Array elements with a {@code name} or {@code id} are matched by it, so deleting a server takes one {@code remove} instead of replacing all later elements. */
 public final class JsonPatch {
 
     private static final List<String> IDENTITIES = List.of("name", "id", "processId");
 
-    /** Of an operation without its path and its value. */
+    /** The length of an operation without its path and value. */
     private static final int FRAME_CHARS = 36;
 
     private static final int NUMBER_CHARS = 4;
 
     private final JsonArray operations = new JsonArray();
 
-    /** Of all operations so far, about. */
+    /** The approximate length of all operations so far. */
     private long chars;
 
     private JsonPatch() {}
 
-    /** The operations that make the second out of the first; empty where they are equal. */
+    /** Returns the operations that transform the first tree into the second; empty if they are equal. */
     public static JsonArray between(JsonElement before, JsonElement after) {
         JsonPatch patch = new JsonPatch();
         patch.compare("", before, after);
@@ -60,7 +51,7 @@ public final class JsonPatch {
         }
     }
 
-    /** Takes one operation for all since the first, where that is shorter. */
+    /** Replaces the operations from index {@code first} on with a single one, if that is shorter. */
     private void shorten(String path, JsonElement after, int first, long charsBefore) {
         long several = chars - charsBefore;
         if (FRAME_CHARS + path.length() + chars(after, several) >= several) {
@@ -119,9 +110,7 @@ public final class JsonPatch {
         }
     }
 
-    /**
-     * What tells elements apart: their names, or their places where they have none of their own.
-     */
+    /** Returns the key of each element: its name, or its index if it has none or names are not unique. */
     private static List<Object> identities(JsonArray array) {
         List<Object> identities = new ArrayList<>(array.size());
         for (int i = 0; i < array.size(); i++) {
@@ -159,7 +148,7 @@ public final class JsonPatch {
         chars += FRAME_CHARS + path.length() + (value == null ? 0 : chars(value, Long.MAX_VALUE));
     }
 
-    /** How long a value is when written, about; counts no further than a limit. */
+    /** Estimates the serialized length of a value, stopping at the limit. */
     private static long chars(JsonElement value, long limit) {
         long count = 2;
         if (value instanceof JsonObject object) {

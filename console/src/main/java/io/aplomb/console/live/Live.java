@@ -18,11 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One sampler for all viewers. It asks the platform each second while somebody looks, and every
- * five seconds for the statistics while nobody does; what changed is compared and written once,
- * however many look.
- */
+/** Polls the platform on behalf of all viewers: every second while a viewer is connected, otherwise every five seconds for the statistics. Changes are computed and serialized once for all viewers. Thread-safe. */
 public final class Live implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Live.class);
@@ -30,7 +26,7 @@ public final class Live implements Closeable {
     private static final long WATCHED_MS = 1_000;
     private static final long INCIDENTS_MS = 5_000;
 
-    /** An incident that goes on for longer is told by the timeline alone. */
+    /** Longer incidents appear only in the timeline, not as live events. */
     private static final Duration INCIDENTS_SINCE = Duration.ofHours(1);
 
     private static final Map<String, String> EVENT_STREAM =
@@ -54,7 +50,7 @@ public final class Live implements Closeable {
     private final ReentrantLock looking = new ReentrantLock();
     private @Nullable Look last;
 
-    /** Of the sampler's thread: what viewers have. */
+    /** The snapshot last sent to viewers. Confined to the sampler thread. */
     private @Nullable JsonElement shown;
 
     private record Look(Picture picture, long takenNs) {}
@@ -67,22 +63,22 @@ public final class Live implements Closeable {
         this.incidents = Thread.ofVirtual().name("console-incidents").start(this::tellIncidents);
     }
 
-    /** What plots show. */
+    /** Returns the history for plots. */
     public Statistics statistics() {
         return statistics;
     }
 
-    /** How all stands, at most a second ago. */
+    /** Returns a snapshot that is at most one second old. */
     public Picture picture() throws IOException {
         return picture(TimeUnit.MILLISECONDS.toNanos(WATCHED_MS));
     }
 
-    /** Somebody has changed something: viewers are to see it now, not at the next second. */
+    /** Requests an immediate sample, so that viewers see the effect of an action without delay. */
     public void lookNow() {
         viewers.hurry();
     }
 
-    /** All who ask at a time cost the platform one look. */
+    /** Returns the cached snapshot or takes a new one. Concurrent callers share one platform query. */
     private Picture picture(long maxAgeNs) throws IOException {
         looking.lock();
         try {
@@ -98,12 +94,7 @@ public final class Live implements Closeable {
         }
     }
 
-    /**
-     * A stream of events for one more viewer.
-     *
-     * @param allowed asked before each event, whether he may still look
-     * @param gzip whether he takes it so; changes become ten times smaller
-     */
+    /** Returns an event stream for a new viewer. @param allowed checked before each event; the stream ends when it returns false @param gzip whether to compress, which makes patches about ten times smaller */
     public Reply.Stream stream(BooleanSupplier allowed, boolean gzip) {
         return new Reply.Stream(
                 gzip ? PACKED_STREAM : EVENT_STREAM,
@@ -142,9 +133,9 @@ public final class Live implements Closeable {
                             ? whole
                             : new Event("patch", gson, () -> JsonPatch.between(before, now)));
         } catch (IOException unanswered) {
-            LOG.debug("The platform does not answer.", unanswered);
+            LOG.debug("The platform does not respond.", unanswered);
         } catch (RuntimeException bug) {
-            LOG.error("The console could not look at the platform.", bug);
+            LOG.error("The console failed to sample the platform.", bug);
         }
     }
 
@@ -169,7 +160,7 @@ public final class Live implements Closeable {
                 viewers.tell(new Event("incident", gson, () -> incident));
             }
         } catch (IOException unanswered) {
-            LOG.debug("The platform tells no incidents.", unanswered);
+            LOG.debug("The platform does not respond to the query for incidents.", unanswered);
         } catch (RuntimeException bug) {
             LOG.error("The console could not read the platform's incidents.", bug);
         }

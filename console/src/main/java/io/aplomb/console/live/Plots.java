@@ -2,27 +2,14 @@ package io.aplomb.console.live;
 
 import java.util.List;
 
-/**
- * Lines over one axis of time.
- *
- * @param atMs the moment of each point, in milliseconds since 1970
- */
+/** Time series on a shared time axis. @param atMs the time of each point, in epoch milliseconds */
 @SuppressWarnings(
-        "ArrayRecordComponent") // written once, as JSON; boxes would cost ten times as much
+        // Only serialized to JSON; boxed values would take ten times the memory.
+        "ArrayRecordComponent")
 public record Plots(long[] atMs, List<Line> series) {
 
-    /**
-     * A frontend or backend; its figures have one number for each point, null where it is not
-     * known.
-     *
-     * @param proxy the configuration files of its process
-     * @param kind {@code frontend} or {@code backend}
-     * @param sessions open at that moment
-     * @param requestRate requests a second; connections a second where the mode is TCP
-     * @param errorRate connections and answers that failed, and answers of status 500 and above, a
-     *     second
-     */
-    @SuppressWarnings("ArrayRecordComponent") // as above
+    /** The series of a frontend or backend, with one value per point; unknown values are serialized as null. @param proxy the configuration files of its process @param kind {@code frontend} or {@code backend} @param sessions open sessions @param requestRate requests per second, or connections per second in TCP mode @param errorRate failed connections, failed responses and 5xx responses per second */
+    @SuppressWarnings("ArrayRecordComponent") // As above.
     public record Line(
             String machine,
             String proxy,

@@ -12,22 +12,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What plots show of the past: an hour of frontends and backends, a point each five seconds. Rates
- * are means between two points, from what was counted, so that no peak falls between. Any thread.
- */
+/** One hour of frontend and backend history for plots, with a point every five seconds. Rates are computed from the counter difference between two points, so no peak is missed. Thread-safe. */
 public final class Statistics {
 
-    /** How far points are apart. */
+    /** The interval between points. */
     static final long STEP_MS = 5_000;
 
-    /** An hour. */
+    /** One hour. */
     static final int POINTS = 720;
 
-    /** 12 MB of memory. Further frontends and backends have no plots. */
+    /** Limits memory to 12 MB. Further frontends and backends have no plots. */
     static final int MAX_SERIES = 1_000;
 
-    /** A sample may come a little early. */
+    /** Tolerance for samples that arrive slightly early. */
     private static final long EARLY_MS = 500;
 
     private static final double MS_PER_S = 1_000;
@@ -38,7 +35,7 @@ public final class Statistics {
 
     private record Key(String machine, String proxy, String kind, String name) {}
 
-    /** Figures of one, by place in the ring; what is not known is not a number. */
+    /** Ring buffers for one frontend or backend; unknown values are NaN. */
     private static final class Series {
         private final float[] sessions = unknown();
         private final float[] requestRate = unknown();
@@ -66,7 +63,7 @@ public final class Statistics {
 
         void note(int place, Traffic now, double seconds, boolean http) {
             sessions[place] = now.sessions();
-            // Counters that went back are those of a new process: the next point knows more.
+            // A decreasing counter means a new process; rates resume with the next point.
             if (seconds > 0 && now.bytesOut() >= last.bytesOut()) {
                 requestRate[place] =
                         http ? rate(last.requests(), now.requests(), seconds) : now.sessionRate();
@@ -85,11 +82,11 @@ public final class Statistics {
         }
     }
 
-    /** One moment after the other. A picture that comes too early for a point is left out. */
+    /** Adds a point from the next snapshot, unless it is too early for one. */
     public synchronized void note(Picture picture) {
         long lastMs = count == 0 ? 0 : atMs[place(count - 1)];
         if (count > 0 && picture.atMs() < lastMs) {
-            // The clock was set back: one axis cannot show both.
+            // The clock was set back; restart the time axis.
             series.clear();
             count = 0;
         } else if (count > 0 && picture.atMs() < lastMs + STEP_MS - EARLY_MS) {
@@ -100,7 +97,7 @@ public final class Statistics {
         series.values().forEach(one -> one.clear(place));
         for (MachinePart machine : picture.machines()) {
             if (!machine.reachable()) {
-                continue; // what it tells is old
+                continue; // Its values are stale.
             }
             for (ProxyPart proxy : machine.proxies()) {
                 note(machine.name(), proxy);
@@ -143,7 +140,7 @@ public final class Statistics {
         return (int) (point % POINTS);
     }
 
-    /** The points of the last seconds, oldest first. */
+    /** Returns the points of the given number of seconds up to the newest, oldest first. */
     public synchronized Plots plots(int seconds) {
         long first = Math.max(0, count - POINTS);
         long newestMs = count == 0 ? 0 : atMs[place(count - 1)];

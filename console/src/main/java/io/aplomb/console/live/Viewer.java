@@ -9,18 +9,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Somebody who looks: a bounded queue between the sampler, which never waits, and his connection.
- * One who does not keep up is cut off; his browser comes again by itself and gets a whole picture.
- */
+/** One event stream client, with a bounded queue between the sampler, which never blocks, and the connection. A client that falls behind is disconnected; its browser reconnects and receives a full snapshot. */
 final class Viewer {
 
-    /** Half a minute of changes. */
+    /** About half a minute of patches. */
     static final int MAX_WAITING = 32;
 
     private static final long HEARTBEAT_S = 15;
 
-    /** A comment: keeps proxies on the way from taking the stream for dead. */
+    /** An SSE comment, which keeps intermediate proxies from timing the stream out. */
     private static final byte[] HEARTBEAT = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
     private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
@@ -29,13 +26,10 @@ final class Viewer {
     private final byte[] heartbeat;
     private volatile boolean over;
 
-    /** Under the sampler's lock: whether the whole picture has been given to him. */
+    /** Whether a full snapshot has been queued. Guarded by the lock of {@link Viewers}. */
     private boolean greeted;
 
-    /**
-     * @param allowed whether he may still look
-     * @param gzip whether he takes it so
-     */
+    /** @param allowed whether the client is still authorized @param gzip whether to compress the stream */
     Viewer(BooleanSupplier allowed, boolean gzip) {
         this.allowed = allowed;
         this.gzip = gzip;
@@ -51,20 +45,20 @@ final class Viewer {
         offer(picture);
     }
 
-    /** Never waits. */
+    /** Queues an event without blocking, and ends the stream if the queue is full. */
     void offer(Event event) {
         if (!waiting.offer(event.octets(gzip))) {
             over = true;
         }
     }
 
-    /** Sends him away. */
+    /** Ends the stream. */
     void end() {
         over = true;
-        var _ = waiting.offer(heartbeat); // he may be waiting
+        var _ = waiting.offer(heartbeat); // Wake the connection's thread.
     }
 
-    /** Sends what comes until he is too slow, or may look no more; throws when he is gone. */
+    /** Sends events until the client falls behind or loses its authorization. @throws IOException if the client disconnects */
     void serve(Outlet outlet) throws IOException, InterruptedException {
         if (gzip) {
             outlet.send(Gzip.head());

@@ -8,10 +8,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** All who look. Any thread. */
+/** The connected viewers. Thread-safe. */
 final class Viewers {
 
-    /** More would be a mistake or an attack; each one costs a thread and a queue. */
+    /** Each viewer costs a thread and a queue; more indicate a bug or an attack. */
     private static final int MAX_VIEWERS = 200;
 
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(1);
@@ -24,12 +24,12 @@ final class Viewers {
     private boolean due;
     private boolean closed;
 
-    /** Gives him the last picture where it is fresh; else he has the next one made at once. */
+    /** Registers a viewer and sends it the last snapshot if that is recent; otherwise requests a new one at once. */
     void enter(Viewer viewer) throws IOException {
         lock.lock();
         try {
             if (closed || viewers.size() >= MAX_VIEWERS) {
-                throw new IOException("no place for one more viewer");
+                throw new IOException("too many viewers");
             }
             viewers.add(viewer);
             Event last = picture;
@@ -44,7 +44,7 @@ final class Viewers {
         }
     }
 
-    /** The next picture is due at once. */
+    /** Makes the next sample due immediately. */
     void hurry() {
         lock.lock();
         try {
@@ -73,11 +73,7 @@ final class Viewers {
         }
     }
 
-    /**
-     * Until the next picture is due: at once for somebody new, and after an action.
-     *
-     * @return false when there is to be none any more
-     */
+    /** Waits until the next sample is due, which is immediately after a new viewer or an action. @return false if the console is closed */
     boolean awaitDue(long watchedMs, long unwatchedMs) throws InterruptedException {
         lock.lock();
         try {
@@ -98,7 +94,7 @@ final class Viewers {
         }
     }
 
-    /** Until somebody looks; false when the console ends. */
+    /** Waits for at least one viewer. Returns false if the console is closed. */
     boolean awaitSomebody() throws InterruptedException {
         lock.lock();
         try {
@@ -111,7 +107,7 @@ final class Viewers {
         }
     }
 
-    /** A whole picture for those who have none, what changed for the others. */
+    /** Sends the full snapshot to new viewers and the patch to the others. */
     void show(Event whole, Event changes) {
         lock.lock();
         try {
@@ -129,7 +125,7 @@ final class Viewers {
         }
     }
 
-    /** The same for all who have a picture. */
+    /** Sends an event to all viewers that have received a snapshot. */
     void tell(Event event) {
         lock.lock();
         try {

@@ -1,7 +1,4 @@
-/**
- * The living picture: one sampler for all who look, changes as JSON Patch, and what plots show of
- * the past.
- */
+/** Live status: one sampler shared by all viewers, changes as JSON Patch, and the history for plots. */
 @NullMarked
 package io.aplomb.console.live;
 

@@ -18,29 +18,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/**
- * Files of the class path folder {@code io/aplomb/console/web}, and under {@code /lib/} those of
- * the two libraries that they use.
- *
- * <p>Browsers keep them and ask each time whether they are still the same, which costs one answer
- * without a body: after an update of the program nobody sees old pages.
- */
+/** Serves static files from the class path directory {@code io/aplomb/console/web}, and two JavaScript libraries under {@code /lib/}. Thread-safe. <p>Browsers revalidate their cached copies on every use. This costs one empty response and ensures that no stale pages are shown after an upgrade. */
 public final class Pages {
 
     private static final String FOLDER = "io/aplomb/console/web/";
     private static final String WEBJARS = "META-INF/resources/webjars/";
 
-    /**
-     * With the versions of the parent pom; a test notices when they differ. The one jar has these
-     * files of the libraries alone: app/pom.xml.
-     */
+    /** The versions must match the parent POM, which a test verifies. app/pom.xml includes only these library files in the application jar. */
     static final Map<String, String> LIBRARIES =
             Map.of(
                     "lib/lit-html.js", WEBJARS + "lit-html/3.3.1/lit-html.js",
                     "lib/uPlot.esm.js", WEBJARS + "uplot/1.6.30/dist/uPlot.esm.js",
                     "lib/uPlot.min.css", WEBJARS + "uplot/1.6.30/dist/uPlot.min.css");
 
-    /** Nothing that begins with a dot, so nothing leads out of the folder. */
+    /** No segment may start with a dot, which prevents path traversal. */
     private static final Pattern PATH =
             Pattern.compile("([A-Za-z0-9_-][A-Za-z0-9._-]*/)*[A-Za-z0-9_-][A-Za-z0-9._-]*");
 
@@ -61,13 +52,13 @@ public final class Pages {
     private static final int NOT_MODIFIED = 304;
     private static final int TAG_BYTES = 12;
 
-    /** Of those that exist; so no more than lie in the program. */
+    /** Caches existing files only, so its size is bounded. */
     private final Map<String, Page> pages = new ConcurrentHashMap<>();
 
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares pages
+    @SuppressWarnings("ArrayRecordComponent") // Pages are never compared.
     private record Page(String type, String tag, byte[] plain, byte[] zipped) {}
 
-    /** The file of that path; {@code /} is {@code index.html}. */
+    /** Returns the file for the request's path; {@code /} maps to {@code index.html}. */
     public Reply answer(Request request) throws RefusedException {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             throw new RefusedException(
@@ -107,11 +98,11 @@ public final class Pages {
                                 .getResource(LIBRARIES.getOrDefault(path, FOLDER + path));
         if (file == null || type == null) {
             throw new RefusedException(
-                    RefusedException.NOT_FOUND, "There is no page /" + path + ".", "Begin at /.");
+                    RefusedException.NOT_FOUND, "There is no page /" + path + ".", "The start page is /.");
         }
         Page page = read(file, type);
         if (!file.getProtocol().equals("file")) {
-            pages.put(path, page); // a folder is somebody's work: read anew each time
+            pages.put(path, page); // Files outside a jar are under development and are not cached.
         }
         return page;
     }
@@ -128,9 +119,9 @@ public final class Pages {
             String tag = "\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
             return new Page(type, tag, plain, Gzip.whole(plain));
         } catch (IOException broken) {
-            throw new UncheckedIOException("the program's own file " + file, broken);
+            throw new UncheckedIOException("cannot read the bundled file " + file, broken);
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+            throw new IllegalStateException("every JVM provides SHA-256", impossible);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The web pages, as they lie in the program. */
+/** Serves the web pages bundled with the application. */
 @NullMarked
 package io.aplomb.console.pages;
 

@@ -1,9 +1,9 @@
-// What can be done to the things of the platform: offered where the viewer's role allows it, asked before it is done.
+// Operator actions. Each is offered only if the user's role allows it, and needs confirmation.
 
 import {html, nothing} from './lib/lit-html.js';
-import {ask, path} from './api.js';
+import {callApi, path} from './api.js';
 import {confirm} from './dialog.js';
-import {duration, listed, moment} from './format.js';
+import {duration, listed, formatTime} from './format.js';
 import {may, state} from './store.js';
 import {many, t} from './words.js';
 
@@ -16,47 +16,47 @@ const BY_NODE_STATE = {
   UNCLEAN: ['start', 'fence'],
 };
 const FOR_ADMINS = ['stop', 'fence'];
-const MAX_WEIGHT = 256; // of HAProxy's language
+const MAX_WEIGHT = 256; // HAProxy's limit
 
-/** Buttons for a node of the cluster. */
-export function nodeActions(host, seen) {
+/** Renders the buttons for a node of the cluster. */
+export function nodeActions(host, overview) {
   if (!host.node || !may('operator')) return nothing;
   const verbs = BY_NODE_STATE[host.node.state].filter(verb => !FOR_ADMINS.includes(verb) || may('admin'));
   return buttons(verbs, 'node', verb => confirm({
     title: t(`node.${verb}.ask`, host.name),
-    consequences: [t(`node.${verb}.what`), ...whatMoves(host, verb, seen)],
+    consequences: [t(`node.${verb}.what`), ...whatMoves(host, verb, overview)],
     verb: t('node.' + verb),
     danger: FOR_ADMINS.includes(verb),
-    run: () => ask('POST', path('nodes', host.name, verb)),
+    run: () => callApi('POST', path('nodes', host.name, verb)),
   }));
 }
 
-function whatMoves(host, verb, seen) {
+function whatMoves(host, verb, overview) {
   if (!['standby', 'stop', 'fence'].includes(verb) || host.resources.length === 0) return [];
   const names = host.resources.map(resource => resource.id);
-  const others = seen.hosts.filter(one => one !== host && one.node?.state === 'ONLINE' && !one.node.witness);
+  const others = overview.hosts.filter(one => one !== host && one.node?.state === 'ONLINE' && !one.node.witness);
   return [
     many(others.length > 0 ? 'node.elsewhere' : 'node.nowhere', names.length, listed(names), host.name),
     verb === 'fence' ? '' : lastCost([host.name, ...names]),
   ];
 }
 
-/** What clients felt when something like it was done before, if anybody measured. */
+/** Describes the client impact of the last similar change, if it was measured. */
 function lastCost(subjects) {
   const last = (state.incidents ?? []).find(incident => incident.orderly
     && (incident.outageMs !== undefined || incident.untroubled?.length > 0)
     && incident.phases.some(phase => subjects.includes(phase.subject)));
   if (!last) return '';
-  const time = moment(Date.parse(last.begin));
+  const time = formatTime(Date.parse(last.begin));
   return last.outageMs > 0 ? t('cost.last', duration(last.outageMs), time) : t('cost.none', time);
 }
 
-/** Buttons for a resource. */
-export function resourceActions(resource, seen) {
+/** Renders the buttons for a resource. */
+export function resourceActions(resource, overview) {
   if (!may('operator')) return nothing;
   const runs = resource.nodes.length > 0;
   const verbs = [resource.trouble && 'cleanup', runs && 'move', runs && 'restart', runs ? 'disable' : 'enable', 'clear'].filter(Boolean);
-  const others = seen.hosts.filter(one => one.node?.state === 'ONLINE' && !one.node.witness && !resource.nodes.includes(one.name));
+  const others = overview.hosts.filter(one => one.node?.state === 'ONLINE' && !one.node.witness && !resource.nodes.includes(one.name));
   return buttons(verbs, 'resource', verb => confirm({
     title: t(`resource.${verb}.ask`, resource.id),
     consequences: [t(`resource.${verb}.what`), ['move', 'restart'].includes(verb) ? lastCost([resource.id, resource.group]) : ''],
@@ -64,11 +64,11 @@ export function resourceActions(resource, seen) {
     danger: verb === 'disable',
     fields: verb === 'move' ? () => html`<label class="field">${t('resource.to')}
       <select name="toNode" data-first><option value="">${t('resource.anywhere')}</option>${others.map(one => html`<option>${one.name}</option>`)}</select></label>` : undefined,
-    run: values => ask('POST', path('resources', resource.id, verb), values.get('toNode') ? {toNode: values.get('toNode')} : {}),
+    run: values => callApi('POST', path('resources', resource.id, verb), values.get('toNode') ? {toNode: values.get('toNode')} : {}),
   }));
 }
 
-/** Buttons for a server of the load balancers. */
+/** Renders the buttons for a server of the load balancers. */
 export function serverActions(server, pool) {
   if (!may('operator')) return nothing;
   const verbs = server.state === 'aside' ? ['ready', 'drain', 'maintenance', 'weight'] : ['drain', 'maintenance', 'weight'];
@@ -83,11 +83,11 @@ export function serverActions(server, pool) {
     danger: ['drain', 'maintenance'].includes(verb) && others === 0,
     fields: verb === 'weight' ? () => html`<label class="field">${t('server.weight.field', MAX_WEIGHT)}
       <input name="weight" type="number" min="0" max=${MAX_WEIGHT} required data-first .defaultValue=${String(current.weight)}></label>` : undefined,
-    run: values => ask('POST', path('servers', pool.name, server.name, verb), verb === 'weight' ? {weight: Number(values.get('weight'))} : {}),
+    run: values => callApi('POST', path('servers', pool.name, server.name, verb), verb === 'weight' ? {weight: Number(values.get('weight'))} : {}),
   }));
 }
 
-/** The button for a virtual address. */
+/** Renders the button for a virtual address. */
 export function addressActions(address) {
   if (!may('operator') || address.holders.length === 0) return nothing;
   const next = address.others.find(other => other.state === 'BACKUP');
@@ -96,11 +96,11 @@ export function addressActions(address) {
     consequences: [next ? t('address.hand-over.what', address.holders[0], next.machine) : t('address.hand-over.nobody', address.holders[0]), lastCost([address.name])],
     verb: t('address.hand-over'),
     danger: !next,
-    run: () => ask('POST', path('virtual-ips', address.name, 'hand-over')),
+    run: () => callApi('POST', path('virtual-ips', address.name, 'hand-over')),
   }));
 }
 
-/** Buttons for a monitored service. */
+/** Renders the buttons for a monitored service. */
 export function monitorActions(monitor) {
   if (!may('operator')) return nothing;
   const verbs = monitor.state === 'aside' ? ['enable'] : [['down', 'failing'].includes(monitor.state) && !monitor.acknowledged && 'acknowledge', 'test', 'disable'].filter(Boolean);
@@ -108,10 +108,10 @@ export function monitorActions(monitor) {
     title: t(`monitor.${verb}.ask`, monitor.key),
     consequences: [t(`monitor.${verb}.what`)],
     verb: t('monitor.' + verb),
-    run: () => ask('POST', path('monitors', monitor.group, monitor.service, verb)),
+    run: () => callApi('POST', path('monitors', monitor.group, monitor.service, verb)),
   }));
 }
 
 function buttons(verbs, kind, press) {
-  return html`${verbs.map(verb => html`<button type="button" class=${FOR_ADMINS.includes(verb) ? 'grave' : ''} @click=${() => press(verb)}>${t(`${kind}.${verb}`)}</button>`)}`;
+  return html`${verbs.map(verb => html`<button type="button" class=${FOR_ADMINS.includes(verb) ? 'disruptive' : ''} @click=${() => press(verb)}>${t(`${kind}.${verb}`)}</button>`)}`;
 }

@@ -1,10 +1,10 @@
-// Questions to the console's API.
+// Client for the console's API.
 
 import {change} from './store.js';
 import {t} from './words.js';
 
-/** What went wrong, in words for a person. */
-export class Refusal extends Error {
+/** A failed API call, with a message and advice for the user. */
+export class ApiError extends Error {
   constructor(status, text, advice) {
     super(text);
     this.status = status;
@@ -12,37 +12,37 @@ export class Refusal extends Error {
   }
 }
 
-const PATIENCE_MS = 60_000; // an action may wait for a cluster to settle
+const TIMEOUT_MS = 60_000; // an action may wait for a cluster to settle
 
 /**
- * Asks, and returns the JSON of the answer. An outcome that says "not done" is an answer too, not a refusal.
+ * Calls the API and returns the JSON response. A "not done" outcome is returned, not thrown.
  */
-export async function ask(method, path, body, lastly = method !== 'GET') {
-  let answer;
+export async function callApi(method, path, body, lastAttempt = method !== 'GET') {
+  let response;
   try {
-    answer = await fetch('api/v1' + path, {
+    response = await fetch('api/v1' + path, {
       method,
       headers: body === undefined ? {} : {'Content-Type': 'application/json'},
       body: body === undefined ? undefined : JSON.stringify(body),
-      signal: AbortSignal.timeout(PATIENCE_MS),
+      signal: AbortSignal.timeout(TIMEOUT_MS),
     });
   } catch {
-    if (!lastly) return ask(method, path, body, true); // browsers give up when a network changes, and it is there again
-    throw new Refusal(0, t('error.unreachable'), t('error.unreachable.advice'));
+    if (!lastAttempt) return callApi(method, path, body, true); // browsers abort requests when the network changes, so retry once
+    throw new ApiError(0, t('error.unreachable'), t('error.unreachable.advice'));
   }
-  const text = await answer.text();
+  const text = await response.text();
   let json = null;
   try {
     json = text === '' ? null : JSON.parse(text);
   } catch {
-    throw new Refusal(answer.status, t('error.answer', answer.status), '');
+    throw new ApiError(response.status, t('error.answer', response.status), '');
   }
-  if (answer.ok || typeof json?.done === 'boolean') return json;
-  if (answer.status === 401 && path !== '/session') change({session: null});
-  throw new Refusal(answer.status, json?.error ?? t('error.answer', answer.status), json?.advice);
+  if (response.ok || typeof json?.done === 'boolean') return json;
+  if (response.status === 401 && path !== '/session') change({session: null});
+  throw new ApiError(response.status, json?.error ?? t('error.answer', response.status), json?.advice);
 }
 
-/** The same, for names of any characters in the path. */
-export function path(...words) {
-  return '/' + words.map(encodeURIComponent).join('/');
+/** Builds a path from segments, percent-encoding each. */
+export function path(...segments) {
+  return '/' + segments.map(encodeURIComponent).join('/');
 }

@@ -1,16 +1,16 @@
-// The frame of the console: who is logged in, which page is shown, whether the platform is heard.
+// The application shell: login, navigation and connection status.
 
 import {html, nothing, render} from './lib/lit-html.js';
-import {ask} from './api.js';
+import {callApi} from './api.js';
 import {drawDialog} from './dialog.js';
 import {listen, stop} from './live.js';
-import {mark, orWait, when} from './parts.js';
+import {mark, whenLoaded, when} from './parts.js';
 import {platformPage} from './platform.js';
-import {change, drawnBy, may, redraw, state} from './store.js';
+import {change, setRenderer, may, redraw, state} from './store.js';
 import {survey} from './survey.js';
-import {language, preferredLanguage, speak, t} from './words.js';
+import {language, preferredLanguage, setLanguage, t} from './words.js';
 
-// Each page but the first one is loaded when somebody goes there.
+// All pages except the first are loaded on demand.
 const PAGES = {
   platform: {role: 'viewer', load: async () => platformPage},
   statistics: {role: 'viewer', load: async () => (await import('./statistics.js')).statisticsPage},
@@ -22,41 +22,41 @@ const PAGES = {
   access: {role: 'admin', load: async () => (await import('./access.js')).accessPage},
 };
 const THEMES = ['auto', 'light', 'dark'];
-const KEPT_THEME = 'aplomb-theme';
+const THEME_STORAGE_KEY = 'aplomb-theme';
 
 const loaded = {platform: platformPage};
-let theme = localStorage.getItem(KEPT_THEME) ?? 'auto';
-let refused = null;
-let said = '';
+let theme = localStorage.getItem(THEME_STORAGE_KEY) ?? 'auto';
+let loginError = null;
+let announced = '';
 
 function draw() {
   render(state.session === null ? login() : frame(), document.getElementById('app'));
-  // For the developer tools of browsers, and for bench/console/run.
-  if (state.picture !== null && performance.getEntriesByName('picture').length === 0) performance.mark('picture');
+  // A timing mark for the browser's developer tools and for bench/console/run.
+  if (state.snapshot !== null && performance.getEntriesByName('picture').length === 0) performance.mark('picture');
   drawDialog();
-  sayWhatChanged();
+  announceStatusChange();
 }
 
 function frame() {
   const page = loaded[state.page];
   return html`<a class="skip" href="#main" @click=${toMain}>${t('skip')}</a>
-    <header class="top"><a class="brand" href="#/platform"><img src="icon.svg" alt="" width="20" height="20"><span>${state.picture?.name ?? 'Aplomb'}</span></a>
+    <header class="top"><a class="brand" href="#/platform"><img src="icon.svg" alt="" width="20" height="20"><span>${state.snapshot?.name ?? 'Aplomb'}</span></a>
       <nav aria-label=${t('pages')}>${Object.entries(PAGES).filter(([, {role}]) => may(role)).map(([name]) => html`
         <a href="#/${name}" aria-current=${state.page === name ? 'page' : nothing}>${t('page.' + name)}</a>`)}</nav>
-      ${heard()}${tools()}</header>
+      ${connectionStatus()}${tools()}</header>
     ${state.link === 'lost' ? html`<div class="notice down lost" role="alert">${mark('down')}<p><strong>${t('lost')}</strong> ${t('lost.since')} ${when(state.lostSinceMs, true)}. ${t('lost.again')}</p></div>` : nothing}
-    <main id="main" tabindex="-1" class="${state.page} ${state.link === 'lost' ? 'stale' : ''}">${state.picture === null || !page ? orWait(null) : page()}</main>`;
+    <main id="main" tabindex="-1" class="${state.page} ${state.link === 'lost' ? 'stale' : ''}">${state.snapshot === null || !page ? whenLoaded(null) : page()}</main>`;
 }
 
-function heard() {
+function connectionStatus() {
   const live = state.link === 'live';
-  return html`<span class="heard ${state.link}" title=${t('heard.' + state.link)}>${mark(live ? 'up' : state.link === 'lost' ? 'down' : 'unknown')}<span>${t('link.' + state.link)}</span></span>`;
+  return html`<span class="connection ${state.link}" title=${t('heard.' + state.link)}>${mark(live ? 'up' : state.link === 'lost' ? 'down' : 'unknown')}<span>${t('link.' + state.link)}</span></span>`;
 }
 
 function tools() {
   const other = language === 'en' ? 'fr' : 'en';
   return html`<div class="tools">
-    <button type="button" class="quiet" lang=${other} @click=${() => speak(other, true).then(redraw)}>${other === 'fr' ? 'Français' : 'English'}</button>
+    <button type="button" class="quiet" lang=${other} @click=${() => setLanguage(other, true).then(redraw)}>${other === 'fr' ? 'Français' : 'English'}</button>
     <button type="button" class="quiet" @click=${nextTheme}>${t('theme.' + theme)}</button>
     <span class="who" title=${t('role.' + state.session.role.toLowerCase())}>${state.session.name}</span>
     <button type="button" class="quiet" @click=${logOut}>${t('log.out')}</button></div>`;
@@ -65,31 +65,31 @@ function tools() {
 function login() {
   return html`<main id="main" class="login"><form @submit=${logIn}><h1><img src="icon.svg" alt="" width="32" height="32">Aplomb</h1>
     <label class="field">${t('token')}<input name="token" type="password" autocomplete="current-password" required autofocus></label>
-    ${refused ? html`<p role="alert" class="trouble">${mark('down')}${refused.message} ${refused.advice}</p>` : nothing}
+    ${loginError ? html`<p role="alert" class="trouble">${mark('down')}${loginError.message} ${loginError.advice}</p>` : nothing}
     <button class="primary">${t('log.in')}</button><p class="faint">${t('token.where')}</p></form></main>`;
 }
 
 async function logIn(event) {
   event.preventDefault();
   try {
-    await ask('POST', '/session', {token: new FormData(event.target).get('token').trim()});
-    refused = null;
-    await begin();
-  } catch (refusal) {
-    refused = refusal;
+    await callApi('POST', '/session', {token: new FormData(event.target).get('token').trim()});
+    loginError = null;
+    await startSession();
+  } catch (failure) {
+    loginError = failure;
     redraw();
   }
 }
 
 async function logOut() {
   stop();
-  await ask('DELETE', '/session').catch(() => null); // a console that is gone has no session left either
-  change({session: null, picture: null, incidents: null});
+  await callApi('DELETE', '/session').catch(() => null); // a console that has stopped has no sessions left
+  change({session: null, snapshot: null, incidents: null});
 }
 
 function nextTheme() {
   theme = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length];
-  localStorage.setItem(KEPT_THEME, theme);
+  localStorage.setItem(THEME_STORAGE_KEY, theme);
   applyTheme();
   redraw();
 }
@@ -104,18 +104,18 @@ function toMain(event) {
   document.getElementById('main').focus();
 }
 
-/** Screen readers hear when the whole changes between well, troubled and broken; not each figure. */
-function sayWhatChanged() {
-  if (state.session === null || state.picture === null) return;
-  const worst = survey(state.picture).ailments[0];
+/** Announces changes of the overall status to screen readers, but not changes of individual metrics. */
+function announceStatusChange() {
+  if (state.session === null || state.snapshot === null) return;
+  const worst = survey(state.snapshot).problems[0];
   const text = !worst || worst.weight < 2 ? t('headline.well') : t('ailment.' + worst.key, ...worst.values);
-  if (text === said) return;
-  if (said !== '') document.getElementById('said').textContent = text;
-  said = text;
-  document.title = (worst?.weight > 1 ? '✕ ' : '') + (state.picture.name || 'Aplomb') + ' · Aplomb';
+  if (text === announced) return;
+  if (announced !== '') document.getElementById('announcement').textContent = text;
+  announced = text;
+  document.title = (worst?.weight > 1 ? '✕ ' : '') + (state.snapshot.name || 'Aplomb') + ' · Aplomb';
 }
 
-async function go() {
+async function navigate() {
   const [name, ...rest] = location.hash.replace(/^#\//, '').split('/').map(decodeURIComponent);
   const page = PAGES[name] ? name : 'platform';
   const moved = page !== state.page;
@@ -124,7 +124,7 @@ async function go() {
     try {
       loaded[page] = await PAGES[page].load();
     } catch {
-      // Browsers do not ask again for a module that once failed. A page that is old stays, and waits for the console.
+      // Browsers never retry a failed module import, so reload, unless the console is unreachable.
       if (state.link === 'live') location.reload();
       return;
     }
@@ -137,33 +137,33 @@ async function go() {
   }
 }
 
-/** The link that the console tells at its start logs in once. Its word is not to stay in the browser's history. */
-async function comeIn() {
-  const [, word] = location.hash.match(/^#log-in=(.+)$/) ?? [];
-  if (!word) return;
+/** Logs in with the one-time link that the console prints at startup, and removes its code from the browser's history. */
+async function logInFromLink() {
+  const [, code] = location.hash.match(/^#log-in=(.+)$/) ?? [];
+  if (!code) return;
   history.replaceState(null, '', '#/platform');
   stop();
-  await ask('POST', '/session', {token: word}).catch(refusal => {
-    refused = refusal.status === 401 ? {get message() { return t('log.in.link.old'); }} : refusal;
+  await callApi('POST', '/session', {token: code}).catch(failure => {
+    loginError = failure.status === 401 ? {get message() { return t('log.in.link.old'); }} : failure;
   });
-  await begin();
+  await startSession();
 }
 
-/** Asks who we are, and listens if we are somebody. */
-async function begin() {
-  const session = await ask('GET', '/session').catch(refusal => {
-    if (refusal.status !== 401) refused = refusal;
+/** Fetches the session, and starts live updates if the user is logged in. */
+async function startSession() {
+  const session = await callApi('GET', '/session').catch(failure => {
+    if (failure.status !== 401) loginError = failure;
     return null;
   });
   change({session: session?.role ? session : null});
   if (state.session === null) return;
   listen();
-  ask('GET', '/timeline?since=24h').then(incidents => change({incidents}), () => null); // the page of incidents tells why
+  callApi('GET', '/timeline?since=24h').then(incidents => change({incidents}), () => null); // the incidents page reports any error
 }
 
 applyTheme();
-addEventListener('hashchange', () => comeIn().then(go));
-await Promise.all([speak(preferredLanguage()), location.hash.startsWith('#log-in=') ? comeIn() : begin(), go()]);
-document.getElementById('app').replaceChildren(); // what index.html shows until here
-drawnBy(draw);
+addEventListener('hashchange', () => logInFromLink().then(navigate));
+await Promise.all([setLanguage(preferredLanguage()), location.hash.startsWith('#log-in=') ? logInFromLink() : startSession(), navigate()]);
+document.getElementById('app').replaceChildren(); // remove the placeholder from index.html
+setRenderer(draw);
 redraw();

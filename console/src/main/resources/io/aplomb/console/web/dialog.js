@@ -1,4 +1,4 @@
-// The one dialog of the console: details of a thing, a question before something is done, and what came of it.
+// The console's single modal dialog, used for details, confirmations and results.
 
 import {html, nothing, render} from './lib/lit-html.js';
 import {mark} from './parts.js';
@@ -9,22 +9,22 @@ let focusNext = false;
 
 const element = () => document.getElementById('dialog');
 
-/** Shows something; the function is asked again whenever the platform changes. */
-export function show(what) {
-  content = what;
+/** Opens the dialog. The function is called again whenever the platform changes. */
+export function show(renderer) {
+  content = renderer;
   focusNext = true;
   drawDialog();
 }
 
-/** Closes it. The browser gives the focus back to where it was. */
+/** Closes the dialog. The browser restores the previous focus. */
 export function close() {
   element().close();
 }
 
-/** Draws what is open. */
+/** Redraws the dialog if it is open. */
 export function drawDialog() {
   const dialog = element();
-  // The browser tells of a closing later: until then only show() may open it again.
+  // The close event is asynchronous; until it fires, only show() may reopen the dialog.
   if (content === null || !(dialog.open || focusNext)) return;
   render(content(), dialog);
   if (!dialog.open) {
@@ -46,7 +46,7 @@ function closed() {
   render(nothing, element());
 }
 
-/** The frame of what the dialog shows. */
+/** Renders the dialog's header, body and footer. */
 export function sheet(title, body, buttons = nothing) {
   return html`<header><h2 id="dialog-title" tabindex="-1">${title}</h2>
     <button class="quiet close" type="button" aria-label=${t('close')} title=${t('close')} @click=${close}>✕</button></header>
@@ -54,12 +54,12 @@ export function sheet(title, body, buttons = nothing) {
 }
 
 /**
- * Asks before something is done, does it, and tells what came of it.
+ * Asks for confirmation, runs an action and shows its result.
  *
- * question: title; consequences: texts; verb: for the button; danger: whether somebody may be hurt by it;
- * fields: inputs, as a function; run: gets the form's values and returns a promise of an outcome; then: called when it is done.
+ * Options: title; consequences: explanatory texts; verb: the button label; danger: whether the action may disrupt service;
+ * fields: renders extra inputs; run: takes the form's values and returns a promise of an outcome; then: called on success.
  */
-export function confirm(question) {
+export function confirm(options) {
   let working = false;
   const submit = async event => {
     event.preventDefault();
@@ -69,24 +69,24 @@ export function confirm(question) {
     drawDialog();
     let outcome;
     try {
-      outcome = await question.run(values);
-    } catch (refusal) {
-      outcome = {done: false, text: [refusal.message, refusal.advice].filter(Boolean).join('\n')};
+      outcome = await options.run(values);
+    } catch (failure) {
+      outcome = {done: false, text: [failure.message, failure.advice].filter(Boolean).join('\n')};
     }
-    show(() => result(question, outcome));
-    if (outcome?.done !== false) question.then?.(outcome);
+    show(() => result(options, outcome));
+    if (outcome?.done !== false) options.then?.(outcome);
   };
-  show(() => html`<form @submit=${submit}>${sheet(question.title, html`
-    ${question.consequences.filter(Boolean).map(text => html`<p>${text}</p>`)}
-    ${question.fields?.() ?? nothing}`, html`
-    <button type="button" ?data-first=${question.danger} @click=${close}>${t('cancel')}</button>
-    <button class=${question.danger ? 'danger' : 'primary'} ?data-first=${!question.danger && !question.fields} aria-disabled=${working}>
-      ${working ? t('working') : question.verb}</button>`)}</form>`);
+  show(() => html`<form @submit=${submit}>${sheet(options.title, html`
+    ${options.consequences.filter(Boolean).map(text => html`<p>${text}</p>`)}
+    ${options.fields?.() ?? nothing}`, html`
+    <button type="button" ?data-first=${options.danger} @click=${close}>${t('cancel')}</button>
+    <button class=${options.danger ? 'danger' : 'primary'} ?data-first=${!options.danger && !options.fields} aria-disabled=${working}>
+      ${working ? t('working') : options.verb}</button>`)}</form>`);
 }
 
-function result(question, outcome) {
+function result(options, outcome) {
   const done = outcome?.done !== false;
-  return sheet(question.title, html`<div class="outcome ${done ? 'up' : 'down'}" role="status">${mark(done ? 'up' : 'down')}
-    <div><strong>${t(done ? 'outcome.done' : 'outcome.not')}</strong><p class="lines">${outcome?.text ?? ''}</p>${question.after?.(outcome) ?? nothing}</div></div>`,
+  return sheet(options.title, html`<div class="outcome ${done ? 'up' : 'down'}" role="status">${mark(done ? 'up' : 'down')}
+    <div><strong>${t(done ? 'outcome.done' : 'outcome.not')}</strong><p class="lines">${outcome?.text ?? ''}</p>${options.after?.(outcome) ?? nothing}</div></div>`,
   html`<button type="button" class="primary" data-first @click=${close}>${t('close')}</button>`);
 }

@@ -1,38 +1,38 @@
-// Differences of two texts, line by line: the shortest way from one to the other (Myers, 1986).
+// Line-based diff that finds a shortest edit script (Myers, 1986).
 
 const CONTEXT = 3;
-const MOST_STEPS = 2_000; // beyond, texts have so little in common that a list of both is no worse
+const MAX_EDITS = 2_000; // beyond this, the texts differ so much that listing both is as useful
 
-/** Lines [{how: ' ', '-' or '+', text, line}], without those far from any change; null marks what is left out. */
+/** Returns the changed lines with context, as [{how: ' ', '-' or '+', text, line}]; null marks omitted lines. */
 export function difference(before, after) {
   const a = before.split('\n');
   const b = after.split('\n');
-  let begin = 0;
-  while (begin < a.length && begin < b.length && a[begin] === b[begin]) begin += 1;
+  let start = 0;
+  while (start < a.length && start < b.length && a[start] === b[start]) start += 1;
   let end = 0;
-  while (end < a.length - begin && end < b.length - begin && a.at(-1 - end) === b.at(-1 - end)) end += 1;
-  const middle = shortest(a.slice(begin, a.length - end), b.slice(begin, b.length - end));
+  while (end < a.length - start && end < b.length - start && a.at(-1 - end) === b.at(-1 - end)) end += 1;
+  const middle = shortest(a.slice(start, a.length - end), b.slice(start, b.length - end));
   const same = text => ({how: ' ', text});
-  return nearby(numbered([...a.slice(0, begin).map(same), ...middle, ...a.slice(a.length - end).map(same)]));
+  return withContext(numbered([...a.slice(0, start).map(same), ...middle, ...a.slice(a.length - end).map(same)]));
 }
 
 function shortest(a, b) {
   const trace = [];
   let reached = new Map([[1, 0]]);
-  for (let steps = 0; steps <= Math.min(a.length + b.length, MOST_STEPS); steps += 1) {
+  for (let steps = 0; steps <= Math.min(a.length + b.length, MAX_EDITS); steps += 1) {
     trace.push(new Map(reached));
     for (let k = -steps; k <= steps; k += 2) {
       const down = k === -steps || (k !== steps && reached.get(k - 1) < reached.get(k + 1));
       let x = down ? reached.get(k + 1) : reached.get(k - 1) + 1;
       while (x < a.length && x - k < b.length && a[x] === b[x - k]) x += 1;
       reached.set(k, x);
-      if (x >= a.length && x - k >= b.length) return back(a, b, trace);
+      if (x >= a.length && x - k >= b.length) return backtrack(a, b, trace);
     }
   }
   return [...a.map(text => ({how: '-', text})), ...b.map(text => ({how: '+', text}))];
 }
 
-function back(a, b, trace) {
+function backtrack(a, b, trace) {
   const lines = [];
   let x = a.length;
   let y = b.length;
@@ -54,7 +54,7 @@ function back(a, b, trace) {
   return lines.reverse();
 }
 
-/** Lines have the number that they have after the change; those that go have the old one. */
+/** Adds line numbers: the old one for removed lines, the new one for all others. */
 function numbered(lines) {
   let before = 0;
   let after = 0;
@@ -65,7 +65,7 @@ function numbered(lines) {
   });
 }
 
-function nearby(lines) {
+function withContext(lines) {
   const near = new Set();
   lines.forEach((line, index) => {
     if (line.how === ' ') return;

@@ -1,21 +1,21 @@
-// What the doctor finds on every machine, and what to do about it.
+// The doctor's findings for every machine, with their fixes.
 
 import {html, nothing} from './lib/lit-html.js';
-import {ask} from './api.js';
-import {mark, orWait} from './parts.js';
+import {callApi} from './api.js';
+import {mark, whenLoaded} from './parts.js';
 import {redraw, state} from './store.js';
 import {many, t} from './words.js';
 
-const EXAMINED_MS = 3_000;
+const POLL_MS = 3_000;
 const SHAPES = {error: 'down', warning: 'failing', advice: 'idle'};
 
-const view = {answer: null, asked: false, copied: ''};
+const view = {response: null, requested: false, copied: ''};
 
-/** The page. */
+/** Renders the page. */
 export function findingsPage() {
-  if (!view.asked) look();
-  return html`<div class="bar"><h1>${t('page.findings')}</h1><button type="button" class="end" @click=${look}>${t('findings.again')}</button></div>
-    ${orWait(view.answer, findings => {
+  if (!view.requested) refresh();
+  return html`<div class="bar"><h1>${t('page.findings')}</h1><button type="button" class="end" @click=${refresh}>${t('findings.again')}</button></div>
+    ${whenLoaded(view.response, findings => {
       const fine = findings.filter(one => one.severity === 'fine');
       const severities = Object.keys(SHAPES).filter(severity => findings.some(one => one.severity === severity));
       return html`${severities.length === 0 ? html`<p>${mark('up')} ${t('findings.none')}</p>` : nothing}
@@ -25,18 +25,18 @@ export function findingsPage() {
     })}`;
 }
 
-async function look() {
-  Object.assign(view, {asked: true, answer: null});
+async function refresh() {
+  Object.assign(view, {requested: true, response: null});
   redraw();
   await read(true);
 }
 
-/** A machine takes seconds to examine itself. The console answers with what it knows, and knows more the next time. */
+/** Examining a machine takes seconds and the console returns cached results, so poll until all are done. */
 async function read(first) {
-  view.answer = await ask('GET', '/findings').catch(refusal => refusal);
+  view.response = await callApi('GET', '/findings').catch(failure => failure);
   redraw();
-  const busy = Array.isArray(view.answer) && view.answer.some(one => one.id === 'machine-busy');
-  if (first || busy) setTimeout(() => (state.page === 'findings' ? read(false) : Object.assign(view, {asked: false})), EXAMINED_MS);
+  const busy = Array.isArray(view.response) && view.response.some(one => one.id === 'machine-busy');
+  if (first || busy) setTimeout(() => (state.page === 'findings' ? read(false) : Object.assign(view, {requested: false})), POLL_MS);
 }
 
 function finding(one) {

@@ -1,4 +1,4 @@
-// Figures, times and durations as people read them, in their language and time zone.
+// Formats numbers, times and durations in the user's language and time zone.
 
 import {language, t} from './words.js';
 
@@ -7,7 +7,7 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** A number with few digits: 12, 1,204, 12.3k, 4.1M. */
+/** Formats a number compactly: 12, 1,204, 12.3k, 4.1M. */
 export function count(value) {
   const size = Math.abs(value);
   if (size < 10_000) return number(value, size < 10 && value % 1 !== 0 ? 1 : 0);
@@ -16,7 +16,7 @@ export function count(value) {
   return number(value / 1e9, 1) + 'G';
 }
 
-/** Octets in binary units. */
+/** Formats a byte count in binary units. */
 export function bytes(value) {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
   let unit = 0;
@@ -28,9 +28,9 @@ export function bytes(value) {
   return number(size, unit > 0 && size < 10 ? 1 : 0) + '\u00a0' + units[unit];
 }
 
-const formats = new Map(); // making one takes longer than using it a hundred times
+const formats = new Map(); // cached, since creating a format costs more than a hundred uses
 
-/** A number with at most so many decimals. */
+/** Formats a number with at most the given decimals. */
 export function number(value, decimals = 0) {
   const key = language + decimals;
   let format = formats.get(key);
@@ -41,7 +41,7 @@ export function number(value, decimals = 0) {
   return format.format(value);
 }
 
-/** A duration in its two largest units; below ten seconds exact to the millisecond. */
+/** Formats a duration in at most two units, with fractions of a second below ten seconds. */
 export function duration(ms) {
   const join = (large, one, small, other) =>
     number(large) + '\u00a0' + one + (small > 0 ? ' ' + number(small) + '\u00a0' + other : '');
@@ -54,15 +54,15 @@ export function duration(ms) {
   return join(Math.floor(ms / DAY), t('unit.day'), Math.floor((ms % DAY) / HOUR), 'h');
 }
 
-/** A share of time, with all the nines that tell something. */
+/** Formats an availability as a percentage with up to five decimals. */
 export function share(value) {
   if (value >= 1) return '100\u00a0%';
   const percent = Math.floor(value * 1e7) / 1e5; // never rounded up to 100
   return percent.toLocaleString(language, {minimumFractionDigits: 2, maximumFractionDigits: 5}) + '\u00a0%';
 }
 
-/** A moment: the time if it is today's, else with its day. */
-export function moment(ms, exact = false) {
+/** Formats a time, with its date unless that is today. */
+export function formatTime(ms, exact = false) {
   const date = new Date(ms);
   const time = date.toLocaleTimeString(language, {hour: '2-digit', minute: '2-digit', second: exact ? '2-digit' : undefined, hourCycle: 'h23'});
   if (date.toDateString() === new Date().toDateString()) return time;
@@ -70,12 +70,12 @@ export function moment(ms, exact = false) {
   return date.toLocaleDateString(language, {day: 'numeric', month: 'short', year}) + ', ' + time;
 }
 
-/** Names in a row: a, b and c. */
+/** Formats a list of names: a, b and c. */
 export function listed(names) {
   return new Intl.ListFormat(language).format(names);
 }
 
-/** A moment for machines: attribute datetime. */
+/** Formats a time for the datetime attribute. */
 export function iso(ms) {
   return new Date(ms).toISOString();
 }

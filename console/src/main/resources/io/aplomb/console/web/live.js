@@ -1,26 +1,26 @@
-// The platform as it changes: server-sent events, and what happens when they end.
+// Live platform updates through server-sent events, with automatic reconnection.
 
-import {ask} from './api.js';
+import {callApi} from './api.js';
 import {patched} from './patch.js';
 import {change, state} from './store.js';
 
-const SILENCE_MS = 15_000; // a platform changes every second; after this long we ask
-const AGAIN_MS = [500, 1_000, 2_000, 5_000]; // the last one for ever: an open page comes back by itself
+const SILENCE_MS = 15_000; // updates arrive every second; poll after this long without one
+const RETRY_MS = [500, 1_000, 2_000, 5_000]; // the last delay repeats indefinitely
 
 let source = null;
 let attempts = 0;
 let timer = 0;
 
-/** Begins to listen; does so again and again until stop. */
+/** Opens the event stream and keeps reconnecting until stop is called. */
 export function listen() {
   stop();
   source = new EventSource('api/v1/events');
-  source.addEventListener('platform', event => arrived(JSON.parse(event.data)));
+  source.addEventListener('platform', event => onSnapshot(JSON.parse(event.data)));
   source.addEventListener('patch', event => {
     try {
-      arrived(patched(state.picture, JSON.parse(event.data)));
+      onSnapshot(patched(state.snapshot, JSON.parse(event.data)));
     } catch {
-      again(); // a whole picture comes first on a new connection
+      reconnect(); // a new connection starts with a full snapshot
     }
   });
   source.addEventListener('incident', event => {
@@ -28,46 +28,46 @@ export function listen() {
     const others = (state.incidents ?? []).filter(other => other.begin !== incident.begin);
     if (state.incidents) change({incidents: [incident, ...others]});
   });
-  source.onerror = again;
-  watch();
+  source.onerror = reconnect;
+  resetSilenceTimer();
 }
 
-/** Ends it. */
+/** Closes the event stream. */
 export function stop() {
   source?.close();
   source = null;
   clearTimeout(timer);
 }
 
-function arrived(picture) {
+function onSnapshot(snapshot) {
   attempts = 0;
-  change({picture, link: 'live'});
-  watch();
+  change({snapshot, link: 'live'});
+  resetSilenceTimer();
 }
 
-function watch() {
+function resetSilenceTimer() {
   clearTimeout(timer);
   timer = setTimeout(async () => {
     try {
-      arrived(await ask('GET', '/platform'));
+      onSnapshot(await callApi('GET', '/platform'));
     } catch {
-      again();
+      reconnect();
     }
   }, SILENCE_MS);
 }
 
-async function again() {
+async function reconnect() {
   stop();
   if (state.link !== 'lost') change({link: 'lost', lostSinceMs: Date.now()});
-  const waitMs = AGAIN_MS[Math.min(attempts, AGAIN_MS.length - 1)];
+  const waitMs = RETRY_MS[Math.min(attempts, RETRY_MS.length - 1)];
   attempts += 1;
   timer = setTimeout(async () => {
     try {
-      await ask('GET', '/session');
+      await callApi('GET', '/session');
       listen();
-    } catch (refusal) {
-      if (refusal.status === 401) change({session: null});
-      else again();
+    } catch (failure) {
+      if (failure.status === 401) change({session: null});
+      else reconnect();
     }
   }, waitMs);
 }

@@ -1,31 +1,31 @@
-// The newest lines that a machine's processes log.
+// The latest log lines of a machine's processes.
 
 import {html} from './lib/lit-html.js';
-import {ask, path} from './api.js';
-import {orWait} from './parts.js';
+import {callApi, path} from './api.js';
+import {whenLoaded} from './parts.js';
 import {redraw, state} from './store.js';
 import {many, t} from './words.js';
 
 const LINES = 500;
-const NEWS_MS = 2_000;
+const REFRESH_MS = 2_000;
 
-const view = {machine: '', answer: null, filter: '', follow: true, timer: 0};
+const view = {machine: '', response: null, filter: '', follow: true, timer: 0};
 
-/** The page. */
+/** Renders the page. */
 export function logsPage() {
-  const names = state.picture.machines.map(machine => machine.name);
-  const wanted = names.includes(state.rest[0]) ? state.rest[0] : names[0];
-  if (wanted !== view.machine) {
-    Object.assign(view, {machine: wanted, answer: null});
-    look();
+  const names = state.snapshot.machines.map(machine => machine.name);
+  const selected = names.includes(state.rest[0]) ? state.rest[0] : names[0];
+  if (selected !== view.machine) {
+    Object.assign(view, {machine: selected, response: null});
+    refresh();
   }
-  const lines = (view.answer?.lines ?? []).filter(line => line.toLowerCase().includes(view.filter.trim().toLowerCase()));
+  const lines = (view.response?.lines ?? []).filter(line => line.toLowerCase().includes(view.filter.trim().toLowerCase()));
   return html`<h1 class="unseen">${t('page.logs')}</h1><div class="bar">
-    <label>${t('machine')} <select @change=${event => (location.hash = '#' + path('logs', event.target.value))}>${names.map(name => html`<option ?selected=${name === wanted}>${name}</option>`)}</select></label>
+    <label>${t('machine')} <select @change=${event => (location.hash = '#' + path('logs', event.target.value))}>${names.map(name => html`<option ?selected=${name === selected}>${name}</option>`)}</select></label>
     <label><span class="unseen">${t('filter')}</span><input type="search" placeholder=${t('filter')} .value=${view.filter} @input=${event => set({filter: event.target.value})}></label>
     <label><input type="checkbox" .checked=${view.follow} @change=${event => set({follow: event.target.checked})}> ${t('logs.follow')}</label>
     <span class="faint end">${many('logs.lines', lines.length)}</span></div>
-    ${orWait(view.answer, () => html`<pre class="log" tabindex="0" role="region" aria-label=${t('page.logs')}>${lines.toReversed().map(line => html`<span class=${grave(line)}>${line}
+    ${whenLoaded(view.response, () => html`<pre class="log" tabindex="0" role="region" aria-label=${t('page.logs')}>${lines.toReversed().map(line => html`<span class=${severityClass(line)}>${line}
 </span>`)}</pre>`)}`;
 }
 
@@ -34,23 +34,23 @@ function set(members) {
   redraw();
 }
 
-function grave(line) {
+function severityClass(line) {
   return /\b(ERROR|ALERT|EMERG|FATAL)\b/.test(line) ? 'down' : /\bWARN(ING)?\b/.test(line) ? 'failing' : '';
 }
 
-async function look() {
+async function refresh() {
   clearTimeout(view.timer);
   const machine = view.machine;
-  const answer = await ask('GET', `${path('logs', machine)}?lines=${LINES}`).catch(refusal => refusal);
+  const response = await callApi('GET', `${path('logs', machine)}?lines=${LINES}`).catch(failure => failure);
   if (machine !== view.machine) return;
-  set({answer});
-  again();
+  set({response});
+  scheduleRefresh();
 }
 
-function again() {
+function scheduleRefresh() {
   view.timer = setTimeout(() => {
-    if (state.page !== 'logs') view.machine = ''; // begins anew when somebody comes back
-    else if (view.follow && !document.hidden) look();
-    else again();
-  }, NEWS_MS);
+    if (state.page !== 'logs') view.machine = ''; // restart when the user returns to this page
+    else if (view.follow && !document.hidden) refresh();
+    else scheduleRefresh();
+  }, REFRESH_MS);
 }

@@ -1,10 +1,10 @@
-// Small pieces that many pages show.
+// Small components shared by several pages.
 
 import {html, nothing, svg} from './lib/lit-html.js';
-import {iso, moment} from './format.js';
+import {iso, formatTime} from './format.js';
 import {known, t} from './words.js';
 
-// Each state has a shape of its own, so that none depends on colour.
+// Each state has its own shape, so that none depends on colour.
 const SHAPES = {
   up: svg`<circle cx="8" cy="8" r="4"/>`,
   idle: svg`<circle class="line" cx="8" cy="8" r="4"/>`,
@@ -14,51 +14,51 @@ const SHAPES = {
   down: svg`<rect x="1" y="1" width="14" height="14" rx="2"/><path class="cut" d="m5 5 6 6M11 5l-6 6"/>`,
 };
 
-/** The shape of a state. Its word is for those who do not see it, unless the text beside it says it. */
-export function mark(state, word = '') {
+/** Renders a state's icon. The caption is for screen readers; omit it if adjacent text says the same. */
+export function mark(state, caption = '') {
   return html`<svg class="mark ${state}" viewBox="0 0 16 16" aria-hidden="true">${SHAPES[state]}</svg>${
-    word === '' ? nothing : html`<span class="unseen">${word}</span>`}`;
+    caption === '' ? nothing : html`<span class="unseen">${caption}</span>`}`;
 }
 
-/** A state as shape and word. */
-export function tag(state, word = t('state.' + state)) {
-  return html`<span class="tag ${state}">${mark(state)}${word}</span>`;
+/** Renders a state as icon and text. */
+export function tag(state, caption = t('state.' + state)) {
+  return html`<span class="tag ${state}">${mark(state)}${caption}</span>`;
 }
 
-/** The word for how a machine stands: that of its node, unless it is silent while its node is believed there. */
-export function standing({state, machine, node}) {
+/** Returns a machine's status text: its node state, unless it is unreachable while the node is considered present. */
+export function statusLabel({state, machine, node}) {
   if (machine?.reachable === false && !['OFFLINE', 'UNCLEAN'].includes(node?.state)) return t('balancer.silent');
   if (node?.witness && state === 'up') return t('witness');
   return node ? known('node.state.', node.state) : t('state.' + state);
 }
 
-/** A moment, with the whole of it for those who point at it. */
+/** Renders a time, with the full date as a tooltip. */
 export function when(ms, exact = false) {
-  return html`<time datetime=${iso(ms)} title=${new Date(ms).toLocaleString(document.documentElement.lang, {dateStyle: 'full', timeStyle: 'long', hourCycle: 'h23'})}>${moment(ms, exact)}</time>`;
+  return html`<time datetime=${iso(ms)} title=${new Date(ms).toLocaleString(document.documentElement.lang, {dateStyle: 'full', timeStyle: 'long', hourCycle: 'h23'})}>${formatTime(ms, exact)}</time>`;
 }
 
-/** Facts as a list of terms and descriptions; those without a description are left out. */
+/** Renders a description list, omitting terms without a value. */
 export function facts(...pairs) {
   return html`<dl class="facts">${pairs.filter(([, value]) => value !== '' && value !== null && value !== undefined)
     .map(([term, value]) => html`<div><dt>${term}</dt><dd>${value}</dd></div>`)}</dl>`;
 }
 
-/** What a page shows while it waits, and where its question was refused. */
-export function orWait(answer, show) {
-  if (answer === undefined || answer === null) return html`<p class="faint waiting">${t('waiting')}</p>`;
-  if (answer instanceof Error) {
-    return html`<div class="notice down" role="alert">${mark('down')}<p><strong>${answer.message}</strong> ${answer.advice ?? ''}</p></div>`;
+/** Renders a response, a loading indicator while it is pending, or the error if it failed. */
+export function whenLoaded(response, show) {
+  if (response === undefined || response === null) return html`<p class="faint waiting">${t('waiting')}</p>`;
+  if (response instanceof Error) {
+    return html`<div class="notice down" role="alert">${mark('down')}<p><strong>${response.message}</strong> ${response.advice ?? ''}</p></div>`;
   }
-  return show(answer);
+  return show(response);
 }
 
-/** A choice among few: radio buttons that look like one bar. */
+/** Renders radio buttons as a segmented control. */
 export function choice(name, label, options, chosen, choose) {
   return html`<fieldset class="choice"><legend class="unseen">${label}</legend>${options.map(([value, text]) => html`
     <label><input type="radio" name=${name} .value=${String(value)} .checked=${value === chosen} @change=${() => choose(value)}><span>${text}</span></label>`)}</fieldset>`;
 }
 
-/** Gives the viewer a file. */
+/** Offers a file for download. */
 export function save(name, type, text) {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([text], {type}));

@@ -1,15 +1,15 @@
-// A plot over time by uPlot, which is fetched when the first one is shown.
+// Time series plots with uPlot, which is loaded on first use.
 
 import {html} from './lib/lit-html.js';
 import {language, t} from './words.js';
 
 const HEIGHT = 150;
-const DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3], [1, 5], [14, 4]]; // lines differ without their colours
+const DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3], [1, 5], [14, 4]]; // keeps lines distinguishable without colour
 const COLOURS = ['--accent', '--failing', '--aside', '--up', '--down', '--faint'];
 
 let library = null;
 
-/** Lines [{name, values}] over times, with a text for those who cannot see them. */
+/** Renders lines [{name, values}] over time, with a text alternative for screen readers. */
 export function plot(title, atMs, lines, format) {
   const last = lines.map(line => `${line.name} ${format(line.values.findLast(value => value !== null) ?? 0)}`).join(', ');
   return html`<figure><figcaption>${title}</figcaption>
@@ -21,7 +21,7 @@ class Plot extends HTMLElement {
   #chart = null;
   #drawn = null;
   #resized = new ResizeObserver(() => this.#chart?.setSize({width: this.clientWidth, height: HEIGHT}));
-  #recolour = () => this.#begin();
+  #recolour = () => this.#createChart();
 
   set plotted(plotted) {
     const sameTimes = this.#plotted?.atMs === plotted.atMs;
@@ -31,15 +31,15 @@ class Plot extends HTMLElement {
     if (sameTimes && sameNames) return;
     if (this.#chart && sameNames) {
       this.#chart.setData(this.#data());
-      this.#tellNow();
-    } else if (this.isConnected) this.#begin();
+      this.#showLatestValues();
+    } else if (this.isConnected) this.#createChart();
   }
 
   connectedCallback() {
     this.#resized.observe(this);
     addEventListener('themechange', this.#recolour);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', this.#recolour);
-    this.#begin();
+    this.#createChart();
   }
 
   disconnectedCallback() {
@@ -50,9 +50,9 @@ class Plot extends HTMLElement {
     this.#chart = null;
   }
 
-  /** Below the plot stand the newest values, until somebody points at others. */
-  #tellNow() {
-    // uPlot forgets it with what it has yet to draw.
+  /** Shows the latest values in the legend while the pointer is not over the plot. */
+  #showLatestValues() {
+    // Wait a frame, because a pending uPlot redraw would reset the legend.
     requestAnimationFrame(() => this.#chart?.setLegend({idx: this.#plotted.atMs.length - 1}));
   }
 
@@ -60,19 +60,19 @@ class Plot extends HTMLElement {
     return [this.#plotted.atMs.map(ms => ms / 1000), ...this.#plotted.lines.map(line => line.values)];
   }
 
-  async #begin() {
+  async #createChart() {
     library ??= load();
     const UPlot = await library;
     if (!this.isConnected || this.#plotted === null) return;
     this.#chart?.destroy();
     this.#drawn = this.#plotted.lines.map(line => line.name).join('\n') + language;
     this.#chart = new UPlot(this.#options(UPlot), this.#data(), this);
-    this.#chart.over.addEventListener('mouseleave', () => this.#tellNow());
-    this.#tellNow();
+    this.#chart.over.addEventListener('mouseleave', () => this.#showLatestValues());
+    this.#showLatestValues();
   }
 
   #options(UPlot) {
-    // Canvas knows no custom properties: an element's computed colour is what they come to here and now.
+    // Canvas does not support CSS custom properties, so resolve them through an element's computed colour.
     const probe = this.appendChild(document.createElement('i'));
     const colour = name => {
       probe.style.color = `var(${name})`;

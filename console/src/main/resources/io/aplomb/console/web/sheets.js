@@ -1,37 +1,37 @@
-// Details of one thing of the platform, live, with what can be done to it.
+// Live detail dialogs for platform objects, with their actions.
 
 import {html, nothing} from './lib/lit-html.js';
 import {addressActions, monitorActions, nodeActions, resourceActions, serverActions} from './actions.js';
 import {sheet, show} from './dialog.js';
 import {bytes, count, duration, number} from './format.js';
-import {facts, standing, tag, when} from './parts.js';
+import {facts, statusLabel, tag, when} from './parts.js';
 import {state} from './store.js';
 import {resourceState, serverState, survey} from './survey.js';
 import {known, t} from './words.js';
 
 const SHEETS = {machine, server, resource, address, monitor};
 
-/** Opens the details of a thing: ['server', 'app', 'web1']. */
+/** Opens the details of an object, such as ['server', 'app', 'web1']. */
 export function open([kind, ...names]) {
-  show(() => SHEETS[kind](survey(state.picture), ...names) ?? sheet(names.join('/'), t('gone')));
+  show(() => SHEETS[kind](survey(state.snapshot), ...names) ?? sheet(names.join('/'), t('gone')));
 }
 
-/** A name that opens its details. */
+/** Renders a button that opens an object's details. */
 export function opener(what, text, style = 'name') {
   return html`<button type="button" class=${style} @click=${() => open(what)}>${text}</button>`;
 }
 
-function machine(seen, name) {
-  const host = seen.hosts.find(one => one.name === name);
+function machine(overview, name) {
+  const host = overview.hosts.find(one => one.name === name);
   if (!host) return undefined;
   const {machine: part, node} = host;
   const links = node?.links ?? [];
   return sheet(name, html`
-    <p>${tag(host.state, standing(host))}</p>
+    <p>${tag(host.state, statusLabel(host))}</p>
     ${part && !part.reachable ? html`<p>${t('machine.known')}</p>` : nothing}
     ${facts(
       [t('machine.runs'), host.resources.map(resource => resource.id).join(', ')],
-      [t('machine.addresses'), seen.addresses.filter(one => one.holders.includes(name)).map(one => one.name).join(', ')],
+      [t('machine.addresses'), overview.addresses.filter(one => one.holders.includes(name)).map(one => one.name).join(', ')],
       [t('machine.load'), part && t('machine.load.of', number(part.load, 2), part.processors)],
       [t('machine.memory'), part && t('machine.memory.of', bytes(part.memoryFreeBytes), bytes(part.memoryBytes))],
       [t('machine.version'), part?.version],
@@ -40,11 +40,11 @@ function machine(seen, name) {
     ${links.length === 0 ? nothing : html`<h3>${t('links')}</h3><ul class="links">${links.map(link => html`
       <li>${tag(link.up ? 'up' : 'down', link.to)} <span class="faint">${t('link.network', link.network)}</span>
       ${link.up ? link.roundTripUs < 0 ? '' : duration(link.roundTripUs / 1000) : t('link.cut')}</li>`)}</ul>`}`,
-  nodeActions(host, seen));
+  nodeActions(host, overview));
 }
 
-function server(seen, poolName, name) {
-  const pool = seen.pools.find(one => one.name === poolName);
+function server(overview, poolName, name) {
+  const pool = overview.pools.find(one => one.name === poolName);
   const one = pool?.servers.find(part => part.name === name);
   if (!one) return undefined;
   const {server: first} = one.views[0];
@@ -65,8 +65,8 @@ function server(seen, poolName, name) {
   serverActions(one, pool));
 }
 
-function resource(seen, id) {
-  const one = seen.picture.cluster?.resources.find(part => part.id === id);
+function resource(overview, id) {
+  const one = overview.snapshot.cluster?.resources.find(part => part.id === id);
   if (!one) return undefined;
   return sheet(id, html`
     <p>${tag(resourceState(one), known('role.', one.role))}</p>
@@ -76,11 +76,11 @@ function resource(seen, id) {
       [t('resource.agent'), html`<code>${one.agent}</code>`],
       [t('resource.group'), one.group],
       [t('resource.care'), one.managed ? '' : t('resource.unmanaged')],
-    )}`, resourceActions(one, seen));
+    )}`, resourceActions(one, overview));
 }
 
-function address(seen, name) {
-  const one = seen.addresses.find(part => part.name === name);
+function address(overview, name) {
+  const one = overview.addresses.find(part => part.name === name);
   if (!one) return undefined;
   return sheet(name, html`
     <p>${tag(one.state, one.holders.length > 0 ? t('address.has', one.holders.join(', ')) : t('address.none'))}</p>
@@ -91,8 +91,8 @@ function address(seen, name) {
     )}`, addressActions(one));
 }
 
-function monitor(seen, key) {
-  const one = seen.monitors.find(part => part.key === key);
+function monitor(overview, key) {
+  const one = overview.monitors.find(part => part.key === key);
   if (!one) return undefined;
   return sheet(key, html`
     <p>${tag(one.state)}</p><p>${one.summary}</p>

@@ -1,8 +1,8 @@
-// Loads the pages. A network that changes meanwhile (a tunnel, a new card) makes browsers give up: then all is tried again.
+// Loads the application. Browsers abort requests when the network changes (a tunnel, a new interface), so reload on failure.
 
-const AGAIN_MS = 2_000;
+const RETRY_MS = 2_000;
 
 import('./app.js').catch(error => {
   console.warn(error);
-  setTimeout(() => location.reload(), AGAIN_MS);
+  setTimeout(() => location.reload(), RETRY_MS);
 });

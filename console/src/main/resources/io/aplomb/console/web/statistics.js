@@ -1,9 +1,9 @@
-// Figures of every frontend, backend and server, and how they went during the last hour.
+// Statistics of every frontend, backend and server, with plots of the last hour.
 
 import {html, nothing} from './lib/lit-html.js';
-import {ask} from './api.js';
+import {callApi} from './api.js';
 import {bytes, count, duration} from './format.js';
-import {choice, mark, orWait, save} from './parts.js';
+import {choice, mark, whenLoaded, save} from './parts.js';
 import {plot} from './plot.js';
 import {open} from './sheets.js';
 import {redraw, state} from './store.js';
@@ -11,8 +11,8 @@ import {serverState} from './survey.js';
 import {many, t} from './words.js';
 
 const SECONDS = 3600;
-const NEWS_MS = 10_000; // plots of an hour have no finer grain
-const MOST_LINES = 5; // more cannot be told apart; the rest is one line
+const REFRESH_MS = 10_000; // sufficient for a one-hour plot
+const MAX_LINES = 5; // more are hard to distinguish; the rest are summed into one line
 
 const COLUMNS = [
   ['name', row => row.name],
@@ -34,18 +34,18 @@ const COLUMNS = [
 const PLOTS = [['requestRate', count], ['errorRate', count], ['sessions', count], ['bytesOutRate', bytes]];
 
 const view = {filter: '', show: 'all', machine: '', sort: '', down: false, series: null, kind: 'frontend'};
-let askedMs = 0;
+let requestedMs = 0;
 
-/** The page. */
+/** Renders the page. */
 export function statisticsPage() {
   refresh();
-  const all = rowsOf(state.picture);
+  const all = rowsOf(state.snapshot);
   const machines = [...new Set(all.map(row => row.machine))];
   const rows = sorted(all.filter(row => shown(row)));
   return html`<h1 class="unseen">${t('page.statistics')}</h1>
     <section class="plots"><div class="bar"><h2>${t('plots.hour')}</h2>
       ${choice('kind', t('plots.of'), [['frontend', t('frontends')], ['backend', t('backends')]], view.kind, kind => set({kind}))}</div>
-      ${orWait(view.series, series => html`<div class="four">${PLOTS.map(([key, format]) =>
+      ${whenLoaded(view.series, series => html`<div class="four">${PLOTS.map(([key, format]) =>
         plot(t('plot.' + key), series.atMs, linesOf(series, key), format))}</div>`)}</section>
     <section><div class="bar">
       <label><span class="unseen">${t('filter')}</span><input type="search" placeholder=${t('filter')} .value=${view.filter} @input=${event => set({filter: event.target.value})}></label>
@@ -54,7 +54,7 @@ export function statisticsPage() {
         <option value="">${t('machines.all')}</option>${machines.map(name => html`<option ?selected=${name === view.machine}>${name}</option>`)}</select></label>`}
       <span class="faint end">${many('rows', rows.length)}</span>
       <button type="button" @click=${() => save('aplomb.csv', 'text/csv', csv(rows))}>${t('csv')}</button></div>
-      <div class="wide tall" tabindex="0" role="region" aria-label=${t('page.statistics')}><table class="figures"><thead><tr>${COLUMNS.map(head)}</tr></thead><tbody>${rows.map(line)}</tbody></table></div></section>`;
+      <div class="wide tall" tabindex="0" role="region" aria-label=${t('page.statistics')}><table class="stats-table"><thead><tr>${COLUMNS.map(head)}</tr></thead><tbody>${rows.map(line)}</tbody></table></div></section>`;
 }
 
 function set(members) {
@@ -63,13 +63,13 @@ function set(members) {
 }
 
 function refresh() {
-  if (Date.now() - askedMs < NEWS_MS) return;
-  askedMs = Date.now();
-  ask('GET', `/statistics?seconds=${SECONDS}`).then(series => set({series}), refusal => set({series: refusal}));
+  if (Date.now() - requestedMs < REFRESH_MS) return;
+  requestedMs = Date.now();
+  callApi('GET', `/statistics?seconds=${SECONDS}`).then(series => set({series}), failure => set({series: failure}));
 }
 
-function rowsOf(picture) {
-  return picture.machines.filter(machine => machine.reachable).flatMap(machine => machine.proxies.flatMap(proxy => [
+function rowsOf(snapshot) {
+  return snapshot.machines.filter(machine => machine.reachable).flatMap(machine => machine.proxies.flatMap(proxy => [
     ...proxy.frontends.map(part => ({...part, machine: machine.name, kind: 'frontend', state: part.status === 'OPEN' ? 'up' : 'failing'})),
     ...proxy.backends.flatMap(part => [
       {...part, machine: machine.name, kind: 'backend', state: part.status === 'DOWN' ? 'down' : 'up'},
@@ -80,8 +80,8 @@ function rowsOf(picture) {
 
 function shown(row) {
   const kinds = {all: true, unwell: row.state !== 'up', servers: row.kind === 'server', sums: row.kind !== 'server'};
-  const words = `${row.name} ${row.machine} ${row.status} ${row.address ?? ''}`.toLowerCase();
-  return kinds[view.show] && (view.machine === '' || view.machine === row.machine) && words.includes(view.filter.trim().toLowerCase());
+  const searchText = `${row.name} ${row.machine} ${row.status} ${row.address ?? ''}`.toLowerCase();
+  return kinds[view.show] && (view.machine === '' || view.machine === row.machine) && searchText.includes(view.filter.trim().toLowerCase());
 }
 
 function sorted(rows) {
@@ -94,7 +94,7 @@ function sorted(rows) {
 
 function head([key, , format]) {
   const mine = view.sort === key;
-  // Figures: the largest first; then the smallest; then as they are configured.
+  // Numeric columns cycle through descending, ascending and configuration order.
   const press = () => set(!mine ? {sort: key, down: Boolean(format)} : view.down === Boolean(format) ? {down: !view.down} : {sort: '', down: false});
   return html`<th scope="col" class=${format ? 'n' : ''} aria-sort=${mine ? (view.down ? 'descending' : 'ascending') : nothing}>
     <button type="button" class="name" title=${t('column.' + key + '.what')} @click=${press}>${t('column.' + key)}${mine ? (view.down ? ' ↓' : ' ↑') : ''}</button></th>`;
@@ -118,7 +118,7 @@ function csv(rows) {
   return [['machine', 'kind', ...COLUMNS.map(([key]) => key)], ...table].map(cells => cells.join(',')).join('\r\n') + '\r\n';
 }
 
-/** The busiest lines, machines added up; all others as one. */
+/** Returns the busiest series, summed over machines, plus one series for all others. */
 function linesOf(series, key) {
   const byName = new Map();
   for (const one of series.series.filter(part => part.kind === view.kind)) {
@@ -130,8 +130,8 @@ function linesOf(series, key) {
   }
   const total = values => values.reduce((sum, value) => sum + (value ?? 0), 0);
   const lines = [...byName].map(([name, values]) => ({name, values})).sort((a, b) => total(b.values) - total(a.values));
-  const rest = lines.slice(MOST_LINES);
+  const rest = lines.slice(MAX_LINES);
   if (rest.length === 0) return lines;
   const others = series.atMs.map((_, index) => rest.reduce((sum, one) => sum + (one.values[index] ?? 0), 0));
-  return [...lines.slice(0, MOST_LINES), {name: many('plots.others', rest.length), values: others}];
+  return [...lines.slice(0, MAX_LINES), {name: many('plots.others', rest.length), values: others}];
 }

@@ -1,40 +1,40 @@
-// What the pages show, and the one way to change it: after each change all is drawn again, at most once a frame.
+// The application state. Every change schedules a full redraw, at most once per frame.
 
 export const state = {
-  session: undefined, // {name, role}; null for nobody; not known yet at first
-  picture: null, // the platform as it is now
+  session: undefined, // {name, role}; null if logged out; undefined until known
+  snapshot: null, // the latest platform snapshot
   link: 'connecting', // or 'live', 'lost'
   lostSinceMs: 0,
   page: 'platform',
-  rest: [], // further words of the address: #/configuration/lb1/haproxy.cfg
-  incidents: null, // newest first; null before they are known
+  rest: [], // the remaining segments of the URL fragment: #/configuration/lb1/haproxy.cfg
+  incidents: null, // newest first; null until loaded
 };
 
 let draw = () => {};
-let waiting = false;
+let scheduled = false;
 
-/** Sets who draws. */
-export function drawnBy(painter) {
-  draw = painter;
+/** Sets the function that renders the page. */
+export function setRenderer(renderer) {
+  draw = renderer;
 }
 
-/** Draws soon. A hidden page has no frames, and is drawn when it is seen again. */
+/** Schedules a redraw. A hidden page gets no frames and is drawn when it becomes visible. */
 export function redraw() {
-  if (waiting) return;
-  waiting = true;
+  if (scheduled) return;
+  scheduled = true;
   requestAnimationFrame(() => {
-    waiting = false;
+    scheduled = false;
     draw();
   });
 }
 
-/** Changes what is shown. */
+/** Updates the state and schedules a redraw. */
 export function change(members) {
   Object.assign(state, members);
   redraw();
 }
 
-/** Whether the viewer may do what this role may. */
+/** Returns whether the user has at least the given role. */
 export function may(role) {
   const order = ['viewer', 'operator', 'admin'];
   return order.indexOf((state.session?.role ?? '').toLowerCase()) >= order.indexOf(role);

@@ -1,28 +1,28 @@
-// What a picture of the platform means: who serves whom, and what is wrong. No page, no words: keys and values only.
+// Derives the topology and the current problems from a platform snapshot. Returns message keys and values, not markup or text.
 
-/** How something stands. The first one is the gravest. */
-export const GRAVITY = ['down', 'failing', 'unknown', 'aside', 'up', 'idle'];
+/** The display states, most severe first. */
+export const SEVERITY_ORDER = ['down', 'failing', 'unknown', 'aside', 'up', 'idle'];
 
 const DATABASE = /mysql|mariadb|pgsql|postgres|galera|redis|mongo|oracle|db2|slapd|ldap/i;
 const STORAGE = /filesystem|drbd|gluster|lvm|nfs|exportfs|iscsi|zfs|raid/i;
 const ADDRESS = /ipaddr|ipsrcaddr|\bvip\b/i;
 const NEARLY_FULL = 0.8;
 
-/** The state of a server, from the words of the statistics. */
+/** Returns a server's state, given its status in the statistics. */
 export function serverState(status) {
   if (status.startsWith('DOWN') || status === 'NOLB') return 'down';
   if (status.startsWith('MAINT') || status.startsWith('DRAIN')) return 'aside';
   return /^UP \d/.test(status) ? 'failing' : 'up';
 }
 
-/** The state of a machine: that of its node where it is one. */
+/** Returns a machine's state, which is its node's state if it is a reachable cluster node. */
 export function machineState(machine, node) {
   const states = {ONLINE: 'up', PENDING: 'failing', STANDBY: 'aside', MAINTENANCE: 'aside', OFFLINE: 'down', UNCLEAN: 'down'};
   if (machine && !machine.reachable) return 'down';
   return node ? states[node.state] ?? 'unknown' : 'up';
 }
 
-/** The state of a resource. */
+/** Returns a resource's state. */
 export function resourceState(resource) {
   if (resource.trouble) return resource.nodes.length > 0 ? 'failing' : 'down';
   if (!resource.managed) return 'aside';
@@ -30,24 +30,24 @@ export function resourceState(resource) {
   return resource.nodes.length > 0 ? 'up' : 'idle';
 }
 
-/** The gravest of some states. */
-export function gravest(states) {
-  return GRAVITY.find(state => states.includes(state)) ?? 'up';
+/** Returns the most severe of the states. */
+export function worstState(states) {
+  return SEVERITY_ORDER.find(state => states.includes(state)) ?? 'up';
 }
 
-/** All that a page about the platform needs to know. */
-export function survey(picture) {
-  const machines = picture.machines;
-  const nodes = picture.cluster?.nodes ?? [];
+/** Returns the overview from which the platform pages are rendered. */
+export function survey(snapshot) {
+  const machines = snapshot.machines;
+  const nodes = snapshot.cluster?.nodes ?? [];
   const names = [...new Set([...machines.map(machine => machine.name), ...nodes.map(node => node.name)])];
-  const hosts = names.map(name => host(name, machines, nodes, picture.cluster?.resources ?? []));
-  const addresses = [...virtualIps(machines), ...addressResources(picture.cluster)];
+  const hosts = names.map(name => host(name, machines, nodes, snapshot.cluster?.resources ?? []));
+  const addresses = [...virtualIps(machines), ...addressResources(snapshot.cluster)];
   const balancers = hosts.flatMap(asBalancer);
   const pools = poolsOf(machines, addresses);
-  const resources = resourceGroups(picture.cluster);
-  const seen = {picture, hosts, addresses, balancers, pools, resources, monitors: monitorsOf(machines)};
-  seen.ailments = ailments(seen);
-  return seen;
+  const resources = resourceGroups(snapshot.cluster);
+  const overview = {snapshot, hosts, addresses, balancers, pools, resources, monitors: monitorsOf(machines)};
+  overview.problems = problems(overview);
+  return overview;
 }
 
 function host(name, machines, nodes, resources) {
@@ -56,7 +56,7 @@ function host(name, machines, nodes, resources) {
   return {name, machine, node, state: machineState(machine, node), resources: resources.filter(one => one.nodes.includes(name))};
 }
 
-/** One whose process died stays in the picture, as broken. */
+/** A load balancer whose process died is still shown, as down. */
 function asBalancer(one) {
   if (one.machine?.dead.includes('proxy')) return [{...one, state: 'down'}];
   return one.machine?.proxies.length > 0 ? [one] : [];
@@ -84,20 +84,20 @@ function virtualIps(machines) {
   }));
 }
 
-/** Whether a resource is an address that stands for itself; one that moves with a database belongs to that. */
-function isEntrance(resource, cluster) {
+/** Returns whether a resource is a standalone address; one grouped with a database is shown with the database. */
+function isServiceAddress(resource, cluster) {
   const companions = resource.group ? cluster.resources.filter(one => one.group === resource.group) : [];
   return ADDRESS.test(resource.agent) && companions.every(one => ADDRESS.test(one.agent));
 }
 
 function addressResources(cluster) {
-  return (cluster?.resources ?? []).filter(one => isEntrance(one, cluster)).map(one => ({
+  return (cluster?.resources ?? []).filter(one => isServiceAddress(one, cluster)).map(one => ({
     kind: 'resource', name: one.id, addresses: [], holders: one.nodes, others: [], sinceMs: 0,
     state: resourceState(one), resource: one,
   }));
 }
 
-/** Backends of all load balancers; those of one name are one. */
+/** Returns the backends of all load balancers, merged by name. */
 function poolsOf(machines, addresses) {
   const active = addresses.flatMap(address => address.holders);
   const first = machine => (machine.reachable ? 0 : 2) + (active.includes(machine.name) ? 0 : 1);
@@ -114,7 +114,7 @@ function poolsOf(machines, addresses) {
       backend.servers.forEach(server => addServer(pool, machine, server));
     }
   }
-  return [...pools.values()].map(judged);
+  return [...pools.values()].map(withState);
 }
 
 function addServer(pool, machine, server) {
@@ -124,23 +124,23 @@ function addServer(pool, machine, server) {
     known.requestRate += rate;
     known.views.push({machine: machine.name, server});
   } else {
-    // The balancer that clients reach tells how a server stands; the others' views are kept beside it.
+    // The active load balancer determines a server's state; the others' views are kept for the details.
     const state = serverState(server.status);
     pool.servers.set(server.name, {name: server.name, pool: pool.name, state, requestRate: rate, views: [{machine: machine.name, server}]});
   }
 }
 
-function judged(pool) {
+function withState(pool) {
   const servers = [...pool.servers.values()];
   const serving = servers.filter(server => server.state === 'up' || server.state === 'failing').length;
-  const state = servers.length > 0 && serving === 0 ? 'down' : gravest(servers.map(server => server.state)) === 'up' ? 'up' : 'failing';
+  const state = servers.length > 0 && serving === 0 ? 'down' : worstState(servers.map(server => server.state)) === 'up' ? 'up' : 'failing';
   const onlyAside = state === 'failing' && servers.every(server => server.state === 'up' || server.state === 'aside');
   return {...pool, servers, serving, state: onlyAside ? 'aside' : state};
 }
 
 function resourceGroups(cluster) {
   const groups = new Map();
-  for (const resource of (cluster?.resources ?? []).filter(one => !isEntrance(one, cluster))) {
+  for (const resource of (cluster?.resources ?? []).filter(one => !isServiceAddress(one, cluster))) {
     const name = resource.group || resource.id;
     const group = groups.get(name) ?? {name, single: !resource.group, resources: []};
     groups.set(name, group);
@@ -149,7 +149,7 @@ function resourceGroups(cluster) {
   return [...groups.values()].map(group => ({
     ...group,
     kind: kindOf(group.resources),
-    state: gravest(group.resources.map(resourceState)),
+    state: worstState(group.resources.map(resourceState)),
     nodes: [...new Set(group.resources.flatMap(resource => resource.nodes))],
   }));
 }
@@ -159,7 +159,7 @@ function kindOf(resources) {
   return DATABASE.test(agents) ? 'database' : STORAGE.test(agents) ? 'storage' : 'service';
 }
 
-/** Monitored services; where machines disagree, the gravest view counts. */
+/** Returns the monitored services. If machines disagree, the most severe state wins. */
 function monitorsOf(machines) {
   const monitors = new Map();
   const states = {up: 'up', degraded: 'failing', down: 'down', unknown: 'unknown', disabled: 'aside'};
@@ -168,31 +168,31 @@ function monitorsOf(machines) {
       const key = part.group + '/' + part.service;
       const one = {...part, key, machine: machine.name, state: states[part.state] ?? 'unknown'};
       const known = monitors.get(key);
-      if (!known || GRAVITY.indexOf(one.state) < GRAVITY.indexOf(known.state)) monitors.set(key, one);
+      if (!known || SEVERITY_ORDER.indexOf(one.state) < SEVERITY_ORDER.indexOf(known.state)) monitors.set(key, one);
     }
   }
   return [...monitors.values()];
 }
 
-/** What is wrong, the gravest first. Weight 3: clients feel it; 2: somebody must look; 1: wanted, not to be forgotten. */
-function ailments(seen) {
+/** Returns the problems, most severe first. Weight 3: affects clients; 2: needs attention; 1: intentional, shown as a reminder. */
+function problems(overview) {
   const found = [];
   const add = (weight, key, values, sheet) => found.push({weight, key, values, sheet});
-  const cluster = seen.picture.cluster;
+  const cluster = overview.snapshot.cluster;
   if (cluster && !cluster.quorum) add(3, 'quorum', [cluster.trouble], null);
   else if (cluster?.trouble) add(2, 'cluster', [cluster.trouble], null);
-  seen.addresses.forEach(address => ofAddress(address, add));
-  if (seen.balancers.length > 0 && seen.balancers.every(one => one.machine.dead.includes('proxy'))) add(3, 'balancers.none', [], null);
-  seen.pools.forEach(pool => ofPool(pool, add));
-  const dead = seen.hosts.filter(one => one.state === 'down').map(one => one.name);
-  seen.hosts.forEach(one => ofHost(one, dead, add));
+  overview.addresses.forEach(address => checkAddress(address, add));
+  if (overview.balancers.length > 0 && overview.balancers.every(one => one.machine.dead.includes('proxy'))) add(3, 'balancers.none', [], null);
+  overview.pools.forEach(pool => checkPool(pool, add));
+  const dead = overview.hosts.filter(one => one.state === 'down').map(one => one.name);
+  overview.hosts.forEach(one => checkHost(one, dead, add));
   for (const resource of cluster?.resources ?? []) {
     const runs = resource.nodes.length > 0;
     const sheet = ['resource', resource.id];
     if (resource.trouble) add(runs ? 2 : 3, runs ? 'resource.failed' : 'resource.down', [resource.id, resource.trouble], sheet);
     else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
   }
-  for (const monitor of seen.monitors.filter(one => ['down', 'failing'].includes(one.state))) {
+  for (const monitor of overview.monitors.filter(one => ['down', 'failing'].includes(one.state))) {
     const sheet = ['monitor', monitor.key];
     if (monitor.acknowledged) add(1, 'monitor.acknowledged', [monitor.key, monitor.summary, monitor.acknowledged], sheet);
     else if (monitor.state === 'failing') add(2, 'monitor.degraded', [monitor.key, monitor.summary], sheet);
@@ -201,7 +201,7 @@ function ailments(seen) {
   return found.sort((a, b) => b.weight - a.weight);
 }
 
-function ofAddress(address, add) {
+function checkAddress(address, add) {
   const sheet = address.kind === 'router' ? ['address', address.name] : ['resource', address.name];
   if (address.holders.length === 0) add(3, 'address.nobody', [address.name], sheet);
   else if (address.holders.length > 1) add(3, 'address.several', [address.name, address.holders.join(', ')], sheet);
@@ -210,7 +210,7 @@ function ofAddress(address, add) {
   }
 }
 
-function ofPool(pool, add) {
+function checkPool(pool, add) {
   const down = pool.servers.filter(server => server.state === 'down');
   const failing = pool.servers.filter(server => server.state === 'failing');
   const aside = pool.servers.filter(server => server.state === 'aside');
@@ -222,13 +222,13 @@ function ofPool(pool, add) {
   if (aside.length > 0) add(1, 'servers.aside', [pool.name, list(aside)], sheet(aside));
 }
 
-function ofHost(one, dead, add) {
+function checkHost(one, dead, add) {
   const sheet = ['machine', one.name];
   if (one.node?.state === 'UNCLEAN') add(3, 'node.unclean', [one.name], sheet);
   else if (one.state === 'down') add(2, one.node?.state === 'OFFLINE' ? 'node.offline' : 'machine.silent', [one.name], sheet);
   else if (one.node?.state === 'STANDBY') add(1, 'node.standby', [one.name], sheet);
   else if (one.node?.state === 'MAINTENANCE') add(1, 'node.maintenance', [one.name], sheet);
-  // A node that is off takes its links along; that is said of the node.
+  // Links to a node that is down are covered by that node's problem.
   const cut = (one.node?.links ?? []).filter(link => !link.up && !dead.includes(link.to));
   if (one.state !== 'down') {
     for (const component of one.machine?.dead ?? []) add(2, 'process.dead', [one.name, component], sheet);

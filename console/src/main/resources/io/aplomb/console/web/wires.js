@@ -1,35 +1,35 @@
-// Lines between the cards of the picture, from where the browser has put them.
+// Draws the lines between the diagram's cards, based on their rendered positions.
 
 const NAMESPACE = 'http://www.w3.org/2000/svg';
 
-let known = [];
-let watched = null;
-const resized = new ResizeObserver(() => watched?.isConnected && lay(watched, known));
+let currentWires = [];
+let observed = null;
+const resized = new ResizeObserver(() => observed?.isConnected && layOut(observed, currentWires));
 
 /** Draws lines [from, to, how] between elements named by data-wire. */
 export function drawWires(flow, wires) {
   if (!flow) return;
-  known = wires;
-  if (watched !== flow) {
+  currentWires = wires;
+  if (observed !== flow) {
     resized.disconnect();
     resized.observe(flow);
-    watched = flow;
+    observed = flow;
   }
-  lay(flow, wires);
+  layOut(flow, wires);
 }
 
-function lay(flow, wires) {
+function layOut(flow, wires) {
   const canvas = flow.querySelector('.wires');
   const origin = flow.getBoundingClientRect();
-  const places = new Map();
+  const boxes = new Map();
   for (const element of flow.querySelectorAll('[data-wire]')) {
     const box = element.getBoundingClientRect();
-    if (element.checkVisibility()) places.set(element.dataset.wire, {left: box.left - origin.left, right: box.right - origin.left, middle: box.top - origin.top + Math.min(box.height / 2, 22)});
+    if (element.checkVisibility()) boxes.set(element.dataset.wire, {left: box.left - origin.left, right: box.right - origin.left, middle: box.top - origin.top + Math.min(box.height / 2, 22)});
   }
   const lines = wires.flatMap(([from, to, how]) => {
-    const a = places.get(from);
-    const b = places.get(to);
-    // Below one another on a narrow screen: the words in the cards say who has what.
+    const a = boxes.get(from);
+    const b = boxes.get(to);
+    // On a narrow screen the cards are stacked without lines; their text gives the same information.
     return a && b && b.left > a.right ? [{a, b, how}] : [];
   });
   const drawn = lines.map(({a, b, how}) => how + path(a, b)).join('|');

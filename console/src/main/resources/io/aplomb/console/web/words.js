@@ -1,42 +1,42 @@
-// English and French: one dictionary each, chosen by the browser's language until somebody chooses.
+// Localization, with one dictionary each for English and French. The browser's language applies until the user chooses one.
 
 const LANGUAGES = ['en', 'fr'];
-const KEPT = 'aplomb-language';
+const STORAGE_KEY = 'aplomb-language';
 
 export let language = 'en';
-let words = {};
+let messages = {};
 let plurals = new Intl.PluralRules('en');
 
-/** The language to begin with. */
+/** Returns the initial language. */
 export function preferredLanguage() {
-  const kept = localStorage.getItem(KEPT);
-  if (LANGUAGES.includes(kept)) return kept;
-  const spoken = navigator.languages.map(tag => tag.slice(0, 2));
-  return spoken.find(tag => LANGUAGES.includes(tag)) ?? 'en';
+  const stored = localStorage.getItem(STORAGE_KEY);
+  if (LANGUAGES.includes(stored)) return stored;
+  const browserLanguages = navigator.languages.map(tag => tag.slice(0, 2));
+  return browserLanguages.find(tag => LANGUAGES.includes(tag)) ?? 'en';
 }
 
-/** Speaks this language from now on. */
-export async function speak(wanted, keep = false) {
-  const answer = await fetch(wanted + '.json');
-  words = await answer.json();
-  language = wanted;
-  plurals = new Intl.PluralRules(wanted);
-  document.documentElement.lang = wanted;
-  if (keep) localStorage.setItem(KEPT, wanted);
+/** Switches to a language, and optionally remembers the choice. */
+export async function setLanguage(selected, persist = false) {
+  const response = await fetch(selected + '.json');
+  messages = await response.json();
+  language = selected;
+  plurals = new Intl.PluralRules(selected);
+  document.documentElement.lang = selected;
+  if (persist) localStorage.setItem(STORAGE_KEY, selected);
 }
 
-/** The text of a key, with {0}, {1} and so on replaced. */
+/** Returns the text for a key, with {0}, {1} and so on replaced. */
 export function t(key, ...values) {
-  return (words[key] ?? key).replace(/\{(\d)\}/g, (_, index) => values[index] ?? '');
+  return (messages[key] ?? key).replace(/\{(\d)\}/g, (_, index) => values[index] ?? '');
 }
 
-/** The same for a number of things, which is {0}. */
+/** Returns the singular or plural text for a count, which replaces {0}. */
 export function many(key, count, ...values) {
   const form = plurals.select(count) === 'one' ? '.one' : '.other';
   return t(key + form, count.toLocaleString(language), ...values);
 }
 
-/** A word of the program's for which there may be a better one here. */
-export function known(prefix, word) {
-  return words[prefix + word] ?? word;
+/** Translates a value from the API, or returns it unchanged if there is no translation. */
+export function known(prefix, name) {
+  return messages[prefix + name] ?? name;
 }

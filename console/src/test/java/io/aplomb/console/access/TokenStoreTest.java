@@ -32,7 +32,7 @@ class TokenStoreTest {
         assertThat(Files.readString(folder.resolve("tokens.json"))).doesNotContain(text);
     }
 
-    /** The command line changes them while the console runs. */
+    /** The command line changes tokens while the console is running. */
     @Test
     void changeByAnotherProcess_countsAtOnce() throws IOException {
         TokenStore console = new TokenStore(temporary);

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code docs/console-api.md} says is so. */
+/** Verifies {@code docs/console-api.md} against the API. */
 class ApiPageTest {
 
     private static final Path PAGE = ProjectFolder.root().resolve("docs/console-api.md");
 
-    /** A block of commands, and what they print where the page shows it. */
+    /** Matches a block of commands, and their output if the page shows it. */
     private static final Pattern EXAMPLE =
             Pattern.compile("```sh\\n(.*?)```\\n(?:```\\n(.*?)```\\n)?", Pattern.DOTALL);
 

@@ -27,13 +27,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What the API says of itself is so: made of its description, a test of each operation. One that is
- * new is tested without a line here, but for names of new kinds.
- */
+/** Verifies the API against its OpenAPI description by generating a test for each operation. New operations are covered automatically, unless they use a new kind of name. */
 class DescribedApiTest {
 
-    /** What the fake platform has, by the names that paths and bodies give it. */
+    /** Names that exist in the fake platform, by path parameter or body field. */
     private static final Map<String, String> NAMES =
             Map.ofEntries(
                     Map.entry("machine", "balancer-1"),
@@ -49,7 +46,7 @@ class DescribedApiTest {
                     Map.entry("text", "global"),
                     Map.entry("why", "a test"));
 
-    /** The same name is of another thing in each of these. */
+    /** Overrides for paths in which the same parameter names another kind of object. */
     private static final Map<String, String> NAMES_BELOW =
             Map.of(
                     "configurations", "haproxy.cfg",
@@ -73,7 +70,7 @@ class DescribedApiTest {
         console.close();
     }
 
-    /** An operation as a client reads it. */
+    /** An operation as the description presents it to a client. */
     private record Described(String method, String path, JsonObject json) {
 
         Optional<Role> role() {
@@ -92,7 +89,7 @@ class DescribedApiTest {
             return Optional.ofNullable(json.getAsJsonObject("requestBody")).map(Described::schema);
         }
 
-        /** What is answered with that status; of a stream the type alone. */
+        /** Returns the response schema for a status; for a stream, only the type. */
         JsonObject answer(int status) {
             JsonObject responses = json.getAsJsonObject("responses");
             String key = Integer.toString(status);
@@ -229,7 +226,7 @@ class DescribedApiTest {
                 .isEmpty();
     }
 
-    /** By somebody who may. */
+    /** Calls the operation with a sufficient role. */
     private static HttpResponse<String> ask(Described operation, String path, String body)
             throws Exception {
         return console.ask(operation.role(), operation.method(), path, body);
@@ -246,7 +243,7 @@ class DescribedApiTest {
         return String.join("/", pieces);
     }
 
-    /** With all that may be in it. */
+    /** Returns a body with all optional fields. */
     private static String body(Described operation) throws Exception {
         if (operation.path().equals("/tokens/{name}")) {
             console.tokens().add(NAMES_BELOW.getOrDefault("tokens", ""), Role.VIEWER);

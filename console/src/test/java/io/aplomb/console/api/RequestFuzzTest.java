@@ -16,13 +16,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * Fuzz target for all that reads what a client sent. The committed inputs run with every build; to
- * search for new ones set the environment variable {@code JAZZER_FUZZ=1} and run this class alone.
- *
- * <p>Lines of an input: path and query; one for each of the fields of {@link #FIELDS}; then the
- * body.
- */
+/** Fuzz target for everything that parses client input. The committed inputs run with every build; to search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run only this class. <p>An input's lines are the path and query, one line for each of {@link #FIELDS}, and then the body. */
 class RequestFuzzTest {
 
     private static final List<String> FIELDS =
@@ -70,7 +64,7 @@ class RequestFuzzTest {
         }
     }
 
-    /** Whatever else is thrown is a mistake. */
+    /** Any other exception is a bug. */
     private static void isReadOrRefused(Reading reading) {
         try {
             reading.run();

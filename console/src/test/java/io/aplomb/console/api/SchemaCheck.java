@@ -8,10 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Compares JSON with the schemas of a description: as much of JSON Schema as the description uses,
- * and stricter in one thing: an object has no members beyond those described.
- */
+/** Validates JSON against the schemas of an OpenAPI description. Supports only the subset of JSON Schema that the description uses, and additionally rejects undescribed members. */
 final class SchemaCheck {
 
     private static final Set<String> KNOWN =
@@ -25,7 +22,7 @@ final class SchemaCheck {
         this.named = named;
     }
 
-    /** What does not fit, with its place; empty where all does. */
+    /** Returns the violations with their paths; empty if the value is valid. */
     static List<String> faults(JsonObject description, JsonObject schema, JsonElement value) {
         var check =
                 new SchemaCheck(

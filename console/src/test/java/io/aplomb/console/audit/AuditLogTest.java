@@ -16,7 +16,7 @@ class AuditLogTest {
 
     private static final Author MARIE = new Author("marie", "admin", "127.0.0.1");
 
-    /** For some two lines. */
+    /** Room for about two lines. */
     private static final int SMALL_FILE_BYTES = 300;
 
     @TempDir private Path folder;
@@ -33,7 +33,7 @@ class AuditLogTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
-    /** Those of the console and of its command line. */
+    /** The console and its command line write concurrently. */
     @Test
     void logsOfTwoProcesses_loseNothing() throws IOException {
         AuditLog one = new AuditLog(folder);

@@ -9,16 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Serves the fake platform on a port of the loopback address: {@code DemoConsole PORT FOLDER}.
- * Pages that lie in a folder of the class path are read anew for each request, so with {@code
- * console/src/main/resources} first in the class path a change shows with the next look.
- */
+/** Serves the fake platform on a loopback port: {@code DemoConsole PORT DIRECTORY}. Pages in a class path directory are reread on every request, so with {@code console/src/main/resources} first on the class path, edits show on the next reload. */
 public final class DemoConsole {
 
     private DemoConsole() {}
 
-    /** Until it is interrupted. */
+    /** Serves until interrupted. */
     public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[1]);
         var address =

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Three nodes with an address, a web server and a database, which go where they can. */
+/** A fake three-node cluster with an address, a web server and a database, which move to any available node. */
 final class FakeCluster {
 
     private static final List<String> AGENTS =
@@ -24,12 +24,12 @@ final class FakeCluster {
     private final List<String> names;
     private final Map<String, NodeState> nodes = new LinkedHashMap<>();
 
-    /** Where each resource runs; empty for nowhere. */
+    /** The node of each resource; empty if it is stopped. */
     private final Map<String, String> places = new LinkedHashMap<>();
 
     private final Map<String, Boolean> enabled = new LinkedHashMap<>();
 
-    /** The last one is the witness. */
+    /** The last node is the witness. */
     FakeCluster(List<String> names) {
         this.names = names;
         names.forEach(name -> nodes.put(name, NodeState.ONLINE));

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Configurations with histories. A text with the word {@code mistake} is refused. */
+/** Fake configurations with histories. A text that contains {@code mistake} is rejected. */
 final class FakeDocuments {
 
     private static final String HAPROXY =

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Incidents, availability and findings, in the form that the program tells them. */
+/** Fake incidents, availability and findings, in the real program's JSON format. */
 final class FakeHistory {
 
     private static final long MINUTE_MS = 60_000;
@@ -23,7 +23,7 @@ final class FakeHistory {
         this.beginMs = beginMs;
     }
 
-    /** The server that dies each minute, and a virtual address that moved before all that. */
+    /** Returns one incident per minute for the failing server, and an earlier virtual IP failover. */
     String incidents(Duration since, long nowMs) {
         List<Object> incidents = new ArrayList<>();
         long firstMs = nowMs - since.toMillis();
@@ -41,7 +41,7 @@ final class FakeHistory {
                                 List.of(
                                         "server shop/shop-07 fails its checks (Connection refused)",
                                         "server shop/shop-07 is down (Connection refused)",
-                                        "https://www.example.org/ answers again"),
+                                        "https://www.example.org/ is available again"),
                                 nowMs));
             }
         }
@@ -54,8 +54,8 @@ final class FakeHistory {
                             "VI_1",
                             List.of(
                                     "balancer-2 must give up the address of VI_1 (link down)",
-                                    "the owner of VI_1 has been silent for 213 ms",
-                                    "https://www.example.org/ answers again"),
+                                    "the master of VI_1 has been silent for 213 ms",
+                                    "https://www.example.org/ is available again"),
                             nowMs));
         }
         return gson.toJson(incidents);
@@ -66,12 +66,12 @@ final class FakeHistory {
         Map<String, Object> incident = new LinkedHashMap<>();
         boolean goesOn = nowMs < atMs + OUTAGE_MS;
         incident.put("begin", Instant.ofEpochMilli(atMs).toString());
-        incident.put("title", said("413 ms without good answers"));
+        incident.put("title", said("413 ms of downtime"));
         incident.put(
                 "summary",
                 Map.of(
                         "en",
-                        List.of("https://www.example.org/ gave no good answer for 413 ms."),
+                        List.of("https://www.example.org/ was unavailable for 413 ms."),
                         "fr",
                         List.of("https://www.example.org/ sans bonne réponse pendant 413 ms.")));
         incident.put("orderly", false);
@@ -125,7 +125,7 @@ final class FakeHistory {
                 said(says));
     }
 
-    /** The program says it in French, too; a fake has one text for both. */
+    /** Uses the same text for English and French. */
     private static Map<String, String> said(String text) {
         return Map.of("en", text, "fr", text);
     }

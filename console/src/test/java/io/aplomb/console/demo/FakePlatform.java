@@ -16,13 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/**
- * Two load balancers with 100 servers each, and a witness: figures that move, a server that dies
- * each minute, a cluster, documents. What is ordered happens at once.
- */
+/** A fake platform of two load balancers with 100 servers each and a witness. It has changing metrics, a server that fails every minute, a cluster and documents. Actions take effect at once. Thread-safe. */
 public final class FakePlatform implements Platform {
 
-    /** The machines. */
+    /** The machine names. */
     public static final List<String> MACHINES = List.of("balancer-1", "balancer-2", "witness");
 
     private static final List<String> BALANCERS = MACHINES.subList(0, 2);
@@ -41,9 +38,7 @@ public final class FakePlatform implements Platform {
     private final List<Action> acts = new ArrayList<>();
     private int pictures;
 
-    /**
-     * @param wallMs milliseconds since 1970
-     */
+    /** @param wallMs the clock, in epoch milliseconds */
     public FakePlatform(LongSupplier wallMs) {
         this.wallMs = wallMs;
         this.beginMs = wallMs.getAsLong();
@@ -52,12 +47,12 @@ public final class FakePlatform implements Platform {
         this.history = new FakeHistory(beginMs);
     }
 
-    /** How often somebody wanted one. */
+    /** Returns the number of snapshots requested. */
     public synchronized int pictures() {
         return pictures;
     }
 
-    /** What was ordered, in order. */
+    /** Returns the executed actions, in order. */
     public synchronized List<Action> acts() {
         return List.copyOf(acts);
     }

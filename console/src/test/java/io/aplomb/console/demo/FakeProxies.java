@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Two load balancers with the same 100 servers, one of which dies each minute for 15 seconds. */
+/** Two fake load balancers with the same 100 servers, one of which fails for 15 seconds every minute. */
 final class FakeProxies {
 
-    /** The one that dies. */
+    /** Identifies the server that fails. */
     static final String FRAIL_BACKEND = "shop";
 
-    /** The one that dies. */
+    /** Identifies the server that fails. */
     static final String FRAIL_SERVER = "shop-07";
 
     private static final List<String> BACKENDS =
@@ -39,7 +39,7 @@ final class FakeProxies {
     private static final int BACK_S = 45;
     private static final Traffic NOTHING = new Traffic(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    /** By machine, backend and server. */
+    /** Keyed by machine, backend and server. */
     private final Map<List<String>, ServerVerb> orders = new HashMap<>();
 
     private final Map<List<String>, Integer> weights = new HashMap<>();

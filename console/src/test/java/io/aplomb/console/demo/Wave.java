@@ -2,13 +2,7 @@ package io.aplomb.console.demo;
 
 import io.aplomb.api.platform.ProxyPart.Traffic;
 
-/**
- * Traffic that rises and falls around a mean, each of its own period. What counts is the integral
- * of the rate, so figures agree with each other at every moment.
- *
- * @param meanRate requests a second
- * @param periodS from one height to the next
- */
+/** Sinusoidal fake traffic. Counters are the integral of the rate, so all metrics are consistent at any time. @param meanRate requests per second @param periodS the period in seconds */
 record Wave(double meanRate, double periodS, double phase) {
 
     private static final double SWING = 0.4;
@@ -16,7 +10,7 @@ record Wave(double meanRate, double periodS, double phase) {
     private static final int ANSWER_BYTES = 14_000;
     private static final int ONE_ERROR_OF = 5_000;
 
-    /** One that belongs to a name. */
+    /** Returns a wave whose period and phase are derived from a name. */
     static Wave of(String name, double meanRate) {
         int hash = Math.floorMod(name.hashCode(), 1_000);
         return new Wave(meanRate, 40 + hash / 10.0, hash / 100.0);
@@ -26,7 +20,7 @@ record Wave(double meanRate, double periodS, double phase) {
         return 2 * Math.PI * atS / periodS + phase;
     }
 
-    /** What flows after so many seconds. */
+    /** Returns the traffic at the given number of seconds after the start. */
     Traffic traffic(double atS) {
         double rate = meanRate * (1 + SWING * Math.sin(angle(atS)));
         double turn = periodS / (2 * Math.PI);

@@ -1,7 +1,4 @@
-/**
- * A platform that nobody has: for the tests of the console, and for whoever works on its pages.
- * {@link io.aplomb.console.demo.DemoConsole} serves it.
- */
+/** A fake platform for testing the console and developing its pages. {@link io.aplomb.console.demo.DemoConsole} serves it. */
 @NullMarked
 package io.aplomb.console.demo;
 

@@ -78,7 +78,7 @@ class JsonPatchTest {
         return array;
     }
 
-    /** The same tree but for some of its leaves and branches. */
+    /** Returns the tree with some leaves and branches changed. */
     private static JsonElement changed(JsonElement tree, Random random) {
         if (random.nextInt(8) == 0) {
             return tree(random, 1);
@@ -103,7 +103,7 @@ class JsonPatchTest {
         return tree;
     }
 
-    /** RFC 6902, section 4, as far as the console uses it. */
+    /** Applies a patch (RFC 6902, section 4), supporting only the operations that the console uses. */
     private static JsonElement patched(JsonElement document, JsonArray patch) {
         JsonElement root = document;
         for (JsonElement element : patch) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** What people do with the pages, in a real browser, on a platform that does as it is told. */
+/** Tests the web pages in a real browser against a fake platform. */
 class BrowserTest {
 
     private static final List<String> PAGES =
@@ -41,7 +41,7 @@ class BrowserTest {
                     "logs",
                     "access");
 
-    /** When the server shop-07 of the fake platform is dead. */
+    /** A time at which the fake platform's server shop-07 is down. */
     private static final long DEAD_MS = 35_000;
 
     private final AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
@@ -67,7 +67,7 @@ class BrowserTest {
 
     @BeforeEach
     void start() throws IOException {
-        // Each on a port of its own, so pages remember nothing of one another.
+        // Each test uses its own port, so pages share no browser storage.
         console = RunningConsole.start(folder.resolve("console"), platform);
         browser.go(address());
         browser.forget();
@@ -112,14 +112,14 @@ class BrowserTest {
         browser.press("Log out");
         browser.await("Token");
         browser.go(link);
-        browser.await("This link was used already");
+        browser.await("This link has already been used");
     }
 
     @Test
     void deadServer_isSeenWithoutAsking() throws IOException {
         logIn(Role.ADMIN);
         nowMs.addAndGet(DEAD_MS);
-        browser.await("shop/shop-07 is down; 9 of 10 servers serve");
+        browser.await("shop/shop-07 is down; 9 of 10 servers are up");
         assertThat(browser.text("h1")).doesNotContain("All is well");
         nowMs.addAndGet(DEAD_MS);
         browser.await("All is well");
@@ -130,20 +130,20 @@ class BrowserTest {
         logIn(Role.ADMIN);
         browser.go(address() + "#/statistics");
         browser.fill("input[type=search]", "shop-03");
-        browser.until("both balancers' rows", () -> browser.texts(".figures tbody tr").size() == 2);
-        browser.run("document.querySelector('.figures tbody button').focus()");
+        browser.until("both balancers' rows", () -> browser.texts(".stats-table tbody tr").size() == 2);
+        browser.run("document.querySelector('.stats-table tbody button').focus()");
         browser.key(Keys.ENTER);
         browser.until("details", () -> browser.text("dialog h2").equals("shop/shop-03"));
         browser.key(Keys.TAB);
         browser.key(Keys.TAB);
         browser.key(Keys.ENTER);
         browser.until("a question", () -> browser.text("dialog h2").equals("Drain shop/shop-03?"));
-        assertThat(browser.text("dialog")).contains("9 other servers of shop go on serving");
-        assertThat(platform.acts()).as("before anybody said yes").isEmpty();
+        assertThat(browser.text("dialog")).contains("9 other servers of shop keep serving");
+        assertThat(platform.acts()).as("before confirmation").isEmpty();
         browser.key(Keys.ENTER);
         browser.until("the outcome", () -> browser.text("dialog [role=status]").contains("Done"));
         browser.key(Keys.ENTER);
-        browser.until("it is drained", () -> browser.text(".figures tbody tr").contains("DRAIN"));
+        browser.until("it is drained", () -> browser.text(".stats-table tbody tr").contains("DRAIN"));
         assertThat(browser.run("return document.activeElement.textContent"))
                 .as("who has the focus again")
                 .isEqualTo("shop/shop-03");
@@ -167,7 +167,7 @@ class BrowserTest {
         String before = draft();
         write(before.replace("balance roundrobin", "mistake roundrobin"));
         browser.press("Check");
-        browser.until("the wrong line", () -> !browser.texts(".paper .wrong").isEmpty());
+        browser.until("the wrong line", () -> !browser.texts(".code-editor .wrong").isEmpty());
         assertThat(draft().lines().toList().get(Integer.parseInt(browser.text(".wrong")) - 1))
                 .contains("mistake");
 
@@ -182,8 +182,8 @@ class BrowserTest {
         browser.pressIn("dialog footer", "Close");
         browser.until("it is history", () -> browser.text(".editor").contains("long requests"));
 
-        browser.press("Go back to it 2");
-        browser.pressIn("dialog footer", "Go back");
+        browser.press("Roll back to this version 2");
+        browser.pressIn("dialog footer", "Roll back");
         browser.until("the outcome", () -> browser.text("dialog").contains("In force on 1."));
         browser.pressIn("dialog footer", "Close");
         browser.until("the text of before", () -> draft().equals(before));
@@ -206,13 +206,13 @@ class BrowserTest {
         logIn(Role.ADMIN);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), console.port());
         console.close();
-        browser.await("The console is not heard.");
-        assertThat(browser.text("h1")).isEqualTo("Nobody knows how it stands now");
+        browser.await("The connection to the console is lost.");
+        assertThat(browser.text("h1")).isEqualTo("The current status is unknown");
         var settings =
                 new Settings(address, Optional.empty(), folder.resolve("console"), List.of());
         try (Console _ = Console.start(settings, platform)) {
             browser.until(
-                    "the platform, or a question who it is",
+                    "the platform or the login form",
                     () ->
                             browser.text("h1").equals("All is well")
                                     || browser.text("body").contains("Log in"));
@@ -266,19 +266,19 @@ class BrowserTest {
                         """
                         const {show, close, sheet, drawDialog} = await import('/dialog.js');
                         const dialog = document.getElementById('dialog');
-                        const told = new Promise(then => dialog.addEventListener('close', () => setTimeout(then)));
+                        const closed = new Promise(then => dialog.addEventListener('close', () => setTimeout(then)));
                         show(() => sheet('first', ''));
                         close();
                         drawDialog();
                         const reopened = dialog.open;
                         show(() => sheet('second', ''));
-                        await told;
+                        await closed;
                         return `${reopened} ${dialog.querySelector('h2')?.textContent}`;
                         """);
         assertThat(seen).isEqualTo("false second");
     }
 
-    /** Random texts of few different lines, from a seed. */
+    /** Uses seeded random texts with few distinct lines. */
     @Test
     void differences_leadFromOneTextToTheOther() {
         Object wrong =

@@ -25,10 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Makes the pictures of docs/console.md anew: {@code APLOMB_PICTURES=docs/pictures ./mvnw test -pl
- * console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}.
- */
+/** Regenerates the screenshots of docs/console.md: {@code APLOMB_PICTURES=docs/pictures ./mvnw test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}. */
 @EnabledIfEnvironmentVariable(
         named = "APLOMB_PICTURES",
         matches = ".+",
@@ -37,7 +34,7 @@ class PicturesTest {
 
     private static final int MOST_BYTES = 150_000;
 
-    /** When the server shop-07 of the fake platform is dead. */
+    /** A time at which the fake platform's server shop-07 is down. */
     private static final long DEAD_MS = 35_000;
 
     @TempDir private Path folder;
@@ -97,7 +94,7 @@ class PicturesTest {
         assertThat(Files.size(target)).as(name).isLessThan(MOST_BYTES);
     }
 
-    /** The 256 most frequent colours serve for all: pages have few, and shades of letters. */
+    /** Reduces the image to its 256 most frequent colours; pages have few apart from antialiasing. */
     private static BufferedImage fewColours(BufferedImage image) {
         int[] pixels =
                 image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());
@@ -146,7 +143,7 @@ class PicturesTest {
         ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
         ImageWriteParam how = writer.getDefaultWriteParam();
         how.setCompressionMode(ImageWriteParam.MODE_EXPLICIT);
-        how.setCompressionQuality(0); // the smallest file; PNG loses nothing
+        how.setCompressionQuality(0); // Maximum compression; PNG is lossless.
         var bytes = new ByteArrayOutputStream();
         try (var stream = ImageIO.createImageOutputStream(bytes)) {
             writer.setOutput(stream);

@@ -20,17 +20,17 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** The files of the pages: both dictionaries whole, and all of it light. */
+/** Checks the web resources: both dictionaries are complete, and the total size is small. */
 class WordsTest {
 
     private static final Path FOLDER = Path.of("src/main/resources/io/aplomb/console/web");
 
-    /** {@code t('key')} has a text, {@code many('key', n)} one for one thing and one for others. */
+    /** {@code t('key')} needs one text; {@code many('key', n)} needs a singular and a plural. */
     private static final Pattern USED = Pattern.compile("\\b(t|many)\\('([^']+)'(?!\\s*\\+)");
 
     private static final Pattern PLACE = Pattern.compile("\\{\\d}");
 
-    /** Of the issue; a slow line at night is a reason to count. */
+    /** The size budget, which matters on a slow connection. */
     private static final int MOST_BYTES = 150_000;
 
     private static Map<String, String> dictionary(String language) throws IOException {
@@ -57,7 +57,7 @@ class WordsTest {
                                 .isSubsetOf(places(text)));
     }
 
-    /** The values that a text wants. */
+    /** Returns the placeholders of a text. */
     private static TreeSet<String> places(String text) {
         var places = new TreeSet<String>();
         Matcher matcher = PLACE.matcher(text);
@@ -119,7 +119,7 @@ class WordsTest {
     void pages_fetchNothingFromElsewhere() throws IOException {
         for (Path file : files()) {
             String text = Files.readString(file, StandardCharsets.UTF_8);
-            // names of XML languages look like addresses, and nobody asks there
+            // XML namespace names look like URLs but are never fetched.
             assertThat(text.replace("http://www.w3.org/", ""))
                     .as(file.toString())
                     .doesNotContain("http://", "https://");

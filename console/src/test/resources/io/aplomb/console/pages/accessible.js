@@ -1,9 +1,9 @@
-// What keeps people from reading or using the page that is shown: a list of complaints.
-// WCAG 2.2: 1.4.3 contrast, 4.1.2 names, 1.3.1 headings, 1.4.10 no scrolling to the side.
+// Returns the accessibility violations of the current page.
+// WCAG 2.2: 1.4.3 contrast, 4.1.2 names, 1.3.1 headings, 1.4.10 no horizontal scrolling.
 
 const canvas = document.createElement('canvas').getContext('2d', {willReadFrequently: true});
 
-/** A colour of any notation as red, green, blue and how much of it there is. */
+/** Converts a colour in any notation to red, green, blue and alpha. */
 function read(colour) {
   canvas.clearRect(0, 0, 1, 1);
   canvas.fillStyle = colour;

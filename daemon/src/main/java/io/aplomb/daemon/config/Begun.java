@@ -1,12 +1,6 @@
 package io.aplomb.daemon.config;
 
-/**
- * How a change began on a machine.
- *
- * @param done whether the text is in force
- * @param pending whether the change has to be ended; not where the text was in force before
- * @param text what the processes remark, or why it is not in force
- */
+/** The result of the first phase of a change on one machine. @param done whether the text is active @param pending whether the change must still be committed or rolled back; false if the text was already active @param text the processes' warnings, or why the text is not active */
 record Begun(boolean done, boolean pending, String text) {
     static Begun refused(String why) {
         return new Begun(false, false, why);

@@ -18,10 +18,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb configuration}: the configuration files of all machines, for people. */
+/** The {@code aplomb configuration} command, which shows and changes the configuration files of all machines. */
 public final class ConfigurationCommand {
 
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "configuration";
 
     private static final int OK = 0;
@@ -33,9 +33,7 @@ public final class ConfigurationCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param person who calls, for the history
-     */
+    /** @param person the calling user, for the history */
     public ConfigurationCommand(
             Documents documents, String person, InputStream in, PrintStream out, PrintStream err) {
         this.documents = documents;
@@ -45,12 +43,12 @@ public final class ConfigurationCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         return ConfigurationSpec.all();
     }
 
-    /** Does what the words say; the exit code is 1 for what is refused or fails. */
+    /** Runs a subcommand. Returns 1 if it is refused or fails. */
     public int run(ParseResult words) {
         if (!words.hasSubcommand()) {
             throw new ParameterException(
@@ -90,14 +88,14 @@ public final class ConfigurationCommand {
                 yield tell(documents.apply(places, seen, read(file), person, why));
             }
             case ConfigurationSpec.ROLL_BACK -> rollBack(machines, words, why);
-            default -> throw new IllegalStateException("a command without a meaning");
+            default -> throw new IllegalStateException("unhandled subcommand");
         };
     }
 
     private int list() throws IOException {
         List<Document> all = documents.documents();
         if (all.isEmpty()) {
-            err.println("No process of this user runs that has a configuration file.");
+            err.println("No running process of this user has a configuration file.");
         } else {
             out.print(DocumentTable.documents(all));
         }
@@ -113,7 +111,7 @@ public final class ConfigurationCommand {
         int after = first.isPresent() ? last.orElse(current) : current;
         int before = first.or(() -> last).orElse(current - 1);
         if (before == 0) {
-            out.println("There is one version alone.");
+            out.println("There is only one version.");
             return OK;
         }
         out.print(
@@ -161,7 +159,7 @@ public final class ConfigurationCommand {
         return outcome.done() ? OK : FAILED;
     }
 
-    /** The number at the end of the words, which is taken away. */
+    /** Removes and returns the last argument if it is a number. */
     private static Optional<Integer> version(List<String> words) {
         if (words.isEmpty() || !words.getLast().matches("[0-9]{1,9}")) {
             return Optional.empty();
@@ -178,16 +176,11 @@ public final class ConfigurationCommand {
         return places.getFirst();
     }
 
-    /**
-     * What is meant, on each machine.
-     *
-     * @param words the name that the person gave, if any
-     * @param file what is to be put there; it may have the same name
-     */
+    /** Resolves the target document on each machine. @param words the document name, if the user gave one @param file the file to apply, whose name is the default document name */
     private List<DocumentName> places(List<String> machines, List<String> words, String file)
             throws IOException {
         if (words.size() > 1) {
-            throw new IOException("'%s' is no version".formatted(words.getLast()));
+            throw new IOException("'%s' is not a version".formatted(words.getLast()));
         }
         List<Optional<String>> asked = new ArrayList<>();
         machines.forEach(machine -> asked.add(Optional.of(machine)));

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What the command line of {@code aplomb configuration} accepts. */
+/** The command-line syntax of {@code aplomb configuration}. */
 final class ConfigurationSpec {
     static final String LIST = "list";
     static final String SHOW = "show";
@@ -28,20 +28,20 @@ final class ConfigurationSpec {
         CommandSpec all = failing(CommandSpec.create().name(ConfigurationCommand.NAME));
         all.usageMessage()
                 .description(
-                        "The configuration files of all machines: what is in force, what was, what"
-                                + " differs, and another one for several machines or none. NAME is"
-                                + " that of a file, haproxy.cfg; the only one, if not given.")
+                        "Show, compare and change the configuration files of all machines. A"
+ + " change applies to all named machines or to none. NAME is a file"
+ + " name such as haproxy.cfg; it may be omitted if there is only one.")
                 .synopsisSubcommandLabel("COMMAND");
-        add(all, command(LIST, "Those of all machines, and who changed them last.", "0", ""));
-        add(all, on(command(SHOW, "A text: in force, or of a version.", "0..2", "[NAME] VERSION")));
-        add(all, on(command(HISTORY, "Its versions, the newest first.", "0..1", "NAME")));
+        add(all, command(LIST, "List the configurations of all machines and their last changes.", "0", ""));
+        add(all, on(command(SHOW, "Print the active text, or that of a version.", "0..2", "[NAME] VERSION")));
+        add(all, on(command(HISTORY, "List the versions, newest first.", "0..1", "NAME")));
         add(
                 all,
                 on(
                         command(
                                 DIFF,
-                                "What the last change was; or what differs from a version, or"
-                                        + " between two.",
+                                "Show the last change, the changes since a version, or those between"
+ + " two versions.",
                                 "0..3",
                                 "[NAME] VERSION")));
         add(
@@ -49,8 +49,8 @@ final class ConfigurationSpec {
                 on(
                         command(
                                 CHECK,
-                                "Whether a file would do, and what it would change; nothing"
-                                        + " changes. - is standard input.",
+                                "Validate a file and show what it would change, without applying it."
+ + " - is standard input.",
                                 "1..2",
                                 "FILE [NAME]")));
         add(
@@ -58,8 +58,7 @@ final class ConfigurationSpec {
                 why(on(
                                 command(
                                         APPLY,
-                                        "Put a file in force on all machines named, or on"
-                                                + " none. - is standard input.",
+                                        "Apply a file to all named machines, or to none. - is standard input.",
                                         "1..2",
                                         "FILE [NAME]")))
                         .addOption(
@@ -68,8 +67,8 @@ final class ConfigurationSpec {
                                         .arity("1")
                                         .paramLabel("VERSION")
                                         .description(
-                                                "Only where this version is still in force, and"
-                                                        + " others have the same text.")
+                                                "Apply only if this version is still active and the other machines"
+ + " have the same text.")
                                         .build()));
         add(
                 all,
@@ -77,7 +76,7 @@ final class ConfigurationSpec {
                         on(
                                 command(
                                         ROLL_BACK,
-                                        "Put an older version in force again.",
+                                        "Roll back to an older version.",
                                         "1..2",
                                         "[NAME] VERSION"))));
         return all;
@@ -112,12 +111,12 @@ final class ConfigurationSpec {
                         .arity("1")
                         .splitRegex(",")
                         .paramLabel("MACHINE")
-                        .description("Where; this machine, if not given. Several: lb1,lb2")
+                        .description("The target machines, such as lb1,lb2 (default: this one).")
                         .build());
     }
 
     private static CommandSpec why(CommandSpec command) {
-        return command.addOption(Options.text("-m", WHY, "WHY", "For the history."));
+        return command.addOption(Options.text("-m", WHY, "WHY", "The reason to record in the history."));
     }
 
     private static CommandSpec failing(CommandSpec command) {

@@ -13,30 +13,23 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The processes of this user on this machine that were started with files, found by their desks.
- */
+/** Finds this user's local processes that were started with configuration files, through their control sockets. */
 public final class ConfiguredProcesses {
 
-    /** What the files of each component are written in. */
+    /** The configuration language of each component. */
     private static final Map<String, String> LANGUAGES =
             Map.of("proxy", "haproxy", "vrrp", "keepalived", "mon", "mon");
 
     private ConfiguredProcesses() {}
 
-    /**
-     * The documents of this machine.
-     *
-     * @param name of the machine
-     * @param environment says where its processes are, and where histories are kept
-     * @throws IOException where there is no place for them
-     */
+    /** Returns the configuration documents of this machine. @param name the machine's name @param environment locates its processes and the history directory @throws IOException if there is no directory for histories */
     public static Machine machine(String name, Map<String, String> environment) throws IOException {
         Path state =
                 StateFolder.of(environment)
                         .orElseThrow(
-                                () -> new IOException("no place for histories: HOME is not set"));
-        // Another user's process could name a file that he may not read, and have it read here.
+                                () -> new IOException("no directory for histories: HOME is not set"));
+        // Another user's process could name a file that its user may not read, and obtain it
+        // through this process.
         Desks desks = Desks.own(environment);
         return new LocalDocuments(
                 name,

@@ -3,18 +3,15 @@ package io.aplomb.daemon.config;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * What changes files. Each of these happens as a whole or not at all, also where the power fails,
- * and has happened when it returns; the history's safety rests on that and on nothing else.
- */
+/** Atomic, durable file operations. Each takes effect completely or not at all, even across a power failure, and is on disk when it returns. The crash safety of the history depends only on this. */
 interface Disk {
 
-    /** Gives a file other octets; its owner and its mode stay. A new one is its owner's alone. */
+    /** Replaces a file's content, keeping its owner and mode. A new file is accessible only to its owner. */
     void write(Path file, byte[] octets) throws IOException;
 
-    /** Gives a file another name in the same folder. */
+    /** Renames a file within its directory. */
     void rename(Path from, Path to) throws IOException;
 
-    /** Takes a file away, if it is there. */
+    /** Deletes a file if it exists. */
     void delete(Path file) throws IOException;
 }

@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Documents and versions for a person to read. */
+/** Formats documents and versions as text tables. */
 final class DocumentTable {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
                     .withZone(ZoneId.systemDefault());
 
-    /** Where other means than this program changed a file. */
+    /** The author shown for changes made outside Aplomb. */
     private static final String NOBODY = "-";
 
     private DocumentTable() {}
@@ -48,7 +48,7 @@ final class DocumentTable {
                 version.why());
     }
 
-    /** Over a difference. */
+    /** Returns the header line of a diff. */
     static String title(DocumentName document, int number, List<Version> versions) {
         String name = document.name() + " version " + number;
         return versions.stream()

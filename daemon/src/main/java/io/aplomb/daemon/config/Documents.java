@@ -12,13 +12,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** The documents of all machines. Any thread; what is asked of machines blocks. */
+/** Access to the configuration documents of all machines. Thread-safe; methods block while they contact the machines. */
 public final class Documents {
 
-    /** Finds them. */
+    /** Supplies the machines. */
     @FunctionalInterface
     public interface Machines {
-        /** All that there are now, this one first. */
+        /** Returns the current machines, this one first. */
         List<Machine> get() throws IOException;
     }
 
@@ -26,17 +26,14 @@ public final class Documents {
     private final Consumer<String> warnings;
     private final LongSupplier clockMs;
 
-    /**
-     * @param warnings is told of machines that do not answer where the others are enough
-     * @param clockMs any that goes on steadily
-     */
+    /** @param warnings receives a message for each unreachable machine that is skipped @param clockMs a monotonic clock */
     public Documents(Machines machines, Consumer<String> warnings, LongSupplier clockMs) {
         this.machines = machines;
         this.warnings = warnings;
         this.clockMs = clockMs;
     }
 
-    /** Those of all machines that answer. */
+    /** Returns the documents of all machines that respond. */
     public List<Document> documents() throws IOException {
         List<Document> documents = new ArrayList<>();
         for (Machine machine : machines.get()) {
@@ -51,7 +48,7 @@ public final class Documents {
         return documents;
     }
 
-    /** Those of one machine; of this one where none is named. */
+    /** Returns the documents of the named machine, or of this one by default. */
     List<Document> documents(Optional<String> name) throws IOException {
         return (name.isEmpty() ? machines.get().getFirst() : machine(name.get())).documents();
     }
@@ -88,12 +85,7 @@ public final class Documents {
                                 name, String.join(", ", all.stream().map(Machine::name).toList())));
     }
 
-    /**
-     * Puts a text in force everywhere or nowhere.
-     *
-     * @param seen the version of the first document that the person had before him; the others have
-     *     to have the same text then. {@code 0} for whatever there is.
-     */
+    /** Applies a text to all documents or to none. @param seen the version of the first document that the user edited, in which case the others must have the same text; {@code 0} to replace any version */
     public Outcome apply(
             List<DocumentName> documents, int seen, String text, String author, String why)
             throws IOException {

@@ -3,17 +3,7 @@ package io.aplomb.daemon.config;
 import io.aplomb.console.backend.Platform.Version;
 import java.util.List;
 
-/**
- * What the history knows of a version beside its octets.
- *
- * @param number from 1
- * @param atMs in milliseconds since 1970
- * @param author empty where the file was changed by other means
- * @param why in the person's words; may be empty
- * @param change the name that this change has on all machines; empty for other means
- * @param untilMs by when it has to be confirmed, or it is taken back
- * @param machines all that the change is for
- */
+/** The metadata of a version in the history. @param number the version number, from 1 @param atMs the time of the change, in epoch milliseconds @param author empty if the file was changed outside Aplomb @param why the author's reason; may be empty @param change the change's ID, which is the same on all machines; empty for changes outside Aplomb @param untilMs the deadline for confirmation, after which the change is rolled back @param machines all machines that the change targets */
 record Entry(
         int number,
         long atMs,
@@ -27,7 +17,7 @@ record Entry(
         machines = List.copyOf(machines);
     }
 
-    /** One that other means than this program made. */
+    /** Returns the entry for a change made outside Aplomb. */
     static Entry byOthers(int number, long atMs) {
         return new Entry(number, atMs, "", "", "", 0, List.of());
     }

@@ -16,22 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that running processes were started with. For one caller at a time.
+ * A versioned configuration file of running processes. Not thread-safe.
  *
  * <pre>
- *  begin: note "pending" (with the new octets) -> replace the file -> processes reload
- *  end:   kept: "pending" becomes a version      not kept: old octets -> reload -> "pending" goes
+ *  begin:     write "pending" (with the new content) -> replace the file -> reload
+ *  commit:    "pending" becomes a version
+ *  roll back: restore the old content -> reload -> delete "pending"
  * </pre>
  *
- * Whoever is interrupted anywhere leaves "pending" behind. The next who looks after its time is
- * over ends it as one that is not kept; doing that twice does no harm.
+ * An interruption at any step leaves "pending" behind. The first access after its deadline rolls
+ * it back, which is idempotent.
  */
 final class FileDocument {
 
-    /**
-     * All machines have to have a change in force by then. Reloads take seconds; a person who waits
-     * for a machine to get back what it had waits no longer than this.
-     */
+    /** The time within which all machines must activate a change. Reloads take seconds; this also bounds how long an operator waits for an automatic rollback. */
     static final Duration TIME_TO_CONFIRM = Duration.ofSeconds(60);
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
@@ -63,23 +61,23 @@ final class FileDocument {
         return language;
     }
 
-    /** The version in force. */
+    /** Returns the active version. */
     Version current() throws IOException {
         return look().version();
     }
 
-    /** The newest first. */
+    /** Returns all versions, newest first. */
     List<Version> versions() throws IOException {
         Entry _ = look();
         return history.entries().stream().map(Entry::version).toList();
     }
 
-    /** What is in force, or was at a version. */
+    /** Returns the text of a version, or of the active one. */
     String text(Optional<Integer> version) throws IOException {
         return Texts.text(history.octets(version.isPresent() ? version.get() : look().number()));
     }
 
-    /** Whether a text would do; nothing changes. */
+    /** Validates a text without applying it. */
     Outcome check(String text) throws IOException {
         return check(Texts.octets(text, history.octets(look().number())));
     }
@@ -98,7 +96,7 @@ final class FileDocument {
         return new Outcome(true, lines(remarks));
     }
 
-    /** The version in force. What other means than this program did to the file becomes one. */
+    /** Returns the active version, after rolling back an expired change and recording any external edit as a new version. */
     private Entry look() throws IOException {
         Optional<Entry> pending = history.pending();
         if (pending.isPresent() && pending.get().untilMs() <= clock.millis()) {
@@ -117,7 +115,8 @@ final class FileDocument {
         try {
             octets = Files.readAllBytes(file);
         } catch (NoSuchFileException gone) {
-            // Those who run with it do so still, and can have it back.
+            // The running processes still use the last version, from which the file can be
+            // restored.
             return newest.orElseThrow(() -> new IOException(file + " is not there", gone));
         }
         if (newest.isPresent() && Arrays.equals(octets, history.octets(newest.get().number()))) {
@@ -131,7 +130,7 @@ final class FileDocument {
         return found;
     }
 
-    /** Puts a text in force, or leaves all as it was. */
+    /** Activates a text, or leaves everything unchanged. */
     Begun begin(Change change) throws IOException {
         byte[] former = history.octets(look().number());
         byte[] octets = Texts.octets(change.text(), former);
@@ -139,7 +138,7 @@ final class FileDocument {
         if (!checked.done()) {
             return Begun.refused(checked.text());
         }
-        // Looked at again: a check takes its time.
+        // Refresh again, because the check takes time.
         Entry current = look();
         Optional<String> objection = objection(change, current);
         if (objection.isPresent()) {
@@ -162,7 +161,7 @@ final class FileDocument {
         return putInForce(next, octets, checked.text());
     }
 
-    /** What somebody else did since the person has looked. */
+    /** Returns the conflict with another user's change, if there is one. */
     private Optional<String> objection(Change change, Entry current) throws IOException {
         Optional<Entry> other = history.pending();
         if (other.isPresent()) {
@@ -194,7 +193,7 @@ final class FileDocument {
         return new Begun(outcome.done(), outcome.done(), outcome.text());
     }
 
-    /** All processes that have the file, or the reason of the first that does not. */
+    /** Reloads every process that uses the file, stopping at the first failure. */
     private Outcome reload(String remarks) throws IOException {
         for (Holder holder : holders) {
             Outcome outcome = holder.reload();
@@ -206,11 +205,11 @@ final class FileDocument {
         return new Outcome(true, remarks);
     }
 
-    /** Keeps a change that has begun, or takes it back; may be told twice. */
+    /** Commits or rolls back a pending change. Idempotent. */
     Outcome end(String change, boolean keep) throws IOException {
         Optional<Entry> pending = history.pending().filter(entry -> entry.change().equals(change));
         if (pending.isEmpty()) {
-            // Told twice, where the first answer was lost on its way.
+            // A repeated request, for example because the first response was lost.
             boolean kept =
                     history.newest().filter(entry -> entry.change().equals(change)).isPresent();
             return new Outcome(
@@ -225,7 +224,7 @@ final class FileDocument {
         return new Outcome(true, "");
     }
 
-    /** The octets of before come back, unless somebody has changed the file since. */
+    /** Restores the previous content, unless the file has been edited since, and reloads. */
     private void takeBack(Entry pending) throws IOException {
         byte[] former = history.octets(pending.number() - 1);
         if (!Files.exists(file)
@@ -236,7 +235,7 @@ final class FileDocument {
             try {
                 Outcome outcome = holder.reload();
                 if (!outcome.done()) {
-                    LOG.warn("{} runs on as it is: {}", holder.name(), outcome.text());
+                    LOG.warn("{} keeps its current configuration: {}", holder.name(), outcome.text());
                 }
             } catch (IOException gone) {
                 LOG.warn("{} does not answer: {}", holder.name(), gone.getMessage());

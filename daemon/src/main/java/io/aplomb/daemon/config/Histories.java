@@ -13,26 +13,24 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The histories of a machine's documents, a folder each. For one caller at a time. */
+/** The histories of a machine's documents, one directory each. Not thread-safe. */
 final class Histories {
 
-    /** Far more than a machine runs with; what nobody has looked at for longest makes room. */
+    /** Far more than a machine needs; the least recently used history is evicted. */
     static final int MAX_HISTORIES = 100;
 
     private final Path folder;
     private final Disk disk;
     private final InstantSource clock;
 
-    /**
-     * @param folder of all; made where it is not there
-     */
+    /** @param folder the parent directory; created if missing */
     Histories(Path folder, Disk disk, InstantSource clock) throws IOException {
         this.folder = folder;
         this.disk = disk;
         this.clock = clock;
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder.toAbsolutePath().resolveSibling(""));
-            // Configurations hold passwords.
+            // Configurations may contain passwords.
             Path _ =
                     Files.createDirectories(
                             folder,
@@ -41,13 +39,9 @@ final class Histories {
         }
     }
 
-    /**
-     * That of a file.
-     *
-     * @param file absolute
-     */
+    /** Returns the history of a file. @param file an absolute path */
     History of(Path file) throws IOException {
-        // People see which it is; two files of one name have two.
+        // The name keeps the directory recognizable; the hash separates files with the same name.
         UUID path = UUID.nameUUIDFromBytes(file.toString().getBytes(StandardCharsets.UTF_8));
         Path own = folder.resolve(file.getFileName() + "-" + path);
         if (!Files.isDirectory(own)) {

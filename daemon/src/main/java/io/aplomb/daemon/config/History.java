@@ -17,20 +17,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The versions of one document: a file each, which has an {@link Entry} as JSON in its first line
- * and then the octets of the document. One more file, {@code pending}, is a change that is not
- * confirmed yet; it gets the name of a version when it is. For one caller at a time.
- */
+/** The versions of one document. Each is a file with an {@link Entry} as JSON on its first line, followed by the document's content. An unconfirmed change is kept in the file {@code pending}, which is renamed to a version on confirmation. Not thread-safe. */
 final class History {
 
-    /** What an administrator looks back at; at some ten kilobytes each this is a megabyte. */
+    /** Enough to look back on; about a megabyte at ten kilobytes each. */
     static final int MAX_VERSIONS = 100;
 
-    /** Big ones are fewer. */
+    /** Large documents keep fewer versions. */
     static final long MAX_BYTES = 10 << 20;
 
-    /** What is in force, and what to return to. */
+    /** The active version and one to roll back to. */
     private static final int MIN_VERSIONS = 2;
 
     private static final String ENDING = ".version";
@@ -41,15 +37,13 @@ final class History {
     private final Path folder;
     private final Disk disk;
 
-    /**
-     * @param folder the document's own
-     */
+    /** @param folder the document's history directory */
     History(Path folder, Disk disk) {
         this.folder = folder;
         this.disk = disk;
     }
 
-    /** All, the newest first. */
+    /** Returns all entries, newest first. */
     List<Entry> entries() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (int number : numbers()) {
@@ -63,11 +57,7 @@ final class History {
         return numbers.isEmpty() ? Optional.empty() : Optional.of(entry(file(numbers.getFirst())));
     }
 
-    /**
-     * The octets of a version.
-     *
-     * @throws IOException for a person, where there is none of that number
-     */
+    /** Returns the content of a version. @throws IOException with a message for the operator, if the version does not exist */
     byte[] octets(int number) throws IOException {
         try {
             return octets(file(number));
@@ -82,13 +72,13 @@ final class History {
         }
     }
 
-    /** Adds one, and forgets those that are too old. */
+    /** Adds a version and prunes old ones. */
     void add(Entry entry, byte[] octets) throws IOException {
         disk.write(file(entry.number()), joined(entry, octets));
         forgetOld();
     }
 
-    /** The change that waits to be confirmed. */
+    /** Returns the change that awaits confirmation. */
     Optional<Entry> pending() throws IOException {
         Path file = folder.resolve(PENDING);
         return Files.exists(file) ? Optional.of(entry(file)) : Optional.empty();
@@ -102,7 +92,7 @@ final class History {
         disk.write(folder.resolve(PENDING), joined(entry, octets));
     }
 
-    /** From here on the change is a version. */
+    /** Turns the pending change into a version. */
     void confirm(Entry pending) throws IOException {
         disk.rename(folder.resolve(PENDING), file(pending.number()));
         forgetOld();
@@ -128,7 +118,7 @@ final class History {
         return folder.resolve(number + ENDING);
     }
 
-    /** Of all versions, the newest first. */
+    /** Returns all version numbers, newest first. */
     private List<Integer> numbers() throws IOException {
         List<Integer> numbers = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
@@ -151,7 +141,7 @@ final class History {
     }
 
     private static Entry entry(Path file) throws IOException {
-        // Octets of any kind follow; the first line alone is sure to be text.
+        // Only the first line is known to be text; arbitrary bytes follow.
         try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
             String line = String.valueOf(reader.readLine());
             return GSON.fromJson(

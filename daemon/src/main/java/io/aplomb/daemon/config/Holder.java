@@ -4,23 +4,15 @@ import io.aplomb.api.platform.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A process that runs with a document. */
+/** A running process that uses a configuration document. */
 interface Holder {
 
-    /** For people: {@code haproxy 4242}. */
+    /** Returns a display name such as {@code haproxy 4242}. */
     String name();
 
-    /**
-     * Whether it would take these octets for that file; nothing changes.
-     *
-     * @throws IOException where it does not answer
-     */
+    /** Validates new content for a file without applying it. @throws IOException if the process does not respond */
     Outcome check(Path file, byte[] octets) throws IOException;
 
-    /**
-     * Has it read its files again; where it refuses them it goes on with what it had.
-     *
-     * @throws IOException where it does not answer
-     */
+    /** Makes the process reload its files. If it rejects them, it keeps its current configuration. @throws IOException if the process does not respond */
     Outcome reload() throws IOException;
 }

@@ -13,15 +13,15 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** The disk of this machine. */
+/** Atomic file operations on the local file system. */
 final class LocalDisk implements Disk {
 
     @Override
     public void write(Path file, byte[] octets) throws IOException {
-        // A link stays one: what it leads to is replaced.
+        // Keep a symbolic link and replace its target.
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path folder = folder(target);
-        // Hidden, so that a folder given with -f does not take it for a configuration.
+        // Hidden, so that it is not read as a configuration from a directory given with -f.
         Path fresh = folder.resolve(".%s.aplomb-new".formatted(target.getFileName()));
         try {
             boolean _ = Files.deleteIfExists(fresh);
@@ -78,8 +78,8 @@ final class LocalDisk implements Disk {
                 throw new FileSystemException(
                         target.toString(),
                         null,
-                        "is mounted by itself, so that it cannot be replaced as a whole; mount its"
-                                + " folder instead");
+                        "is a mount point and cannot be replaced atomically; mount its"
+ + " directory instead");
             }
             throw refused;
         }
@@ -103,7 +103,7 @@ final class LocalDisk implements Disk {
         return folder == null ? Path.of("/") : folder;
     }
 
-    /** A name is on the disk when its folder is. */
+    /** Syncs a directory, which makes changes to its entries durable. */
     private static void settle(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

@@ -21,15 +21,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The documents of this machine: the files of its running processes. One thing happens at a time,
- * whichever process of the machine does it.
- */
+/** The configuration documents of this machine's running processes. A file lock serializes all operations across processes. */
 final class LocalDocuments implements Machine {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
 
-    /** Of all objects of this process: a lock on a file is the whole process's. */
+    /** Shared by all instances, because a file lock is held by the whole process. */
     private static final ReentrantLock ONE_AT_A_TIME = new ReentrantLock();
 
     private final String name;
@@ -38,12 +35,7 @@ final class LocalDocuments implements Machine {
     private final Executor later;
     private final InstantSource clock;
 
-    /**
-     * @param name of the machine
-     * @param folder of the histories; made where it is not there
-     * @param processes looks for those that run now
-     * @param later runs what it gets when {@link FileDocument#TIME_TO_CONFIRM} is over
-     */
+    /** @param name the machine's name @param folder the history directory; created if missing @param processes finds the running processes @param later runs its tasks after {@link FileDocument#TIME_TO_CONFIRM} */
     LocalDocuments(
             String name,
             Path folder,
@@ -102,12 +94,12 @@ final class LocalDocuments implements Machine {
         return begun;
     }
 
-    /** Whoever began a change may be gone; to look is enough to have it taken back. */
+    /** Rolls back a change whose initiator never finished it; any access to the document does so. */
     private void endForgotten(String document) {
         try {
             Version _ = alone(all -> find(all, document).current());
         } catch (IOException gone) {
-            LOG.warn("whether the last change was confirmed is unknown: {}", gone.getMessage());
+            LOG.warn("cannot determine whether the last change was confirmed: {}", gone.getMessage());
         }
     }
 

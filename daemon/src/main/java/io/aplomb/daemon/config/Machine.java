@@ -7,36 +7,27 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The documents of one machine, this one or another. A change comes in two steps, so that several
- * machines take it or none: it is put in force, and confirmed when all others have it in force,
- * too. {@link IOException} means that the machine does not answer, or has no document of that name;
- * the message is for a person. Any thread.
- */
+/** The configuration documents of one machine, local or remote. A change has two phases, so that several machines apply it or none does: it is activated, then confirmed once all the others have activated it too. An {@link IOException} means that the machine does not respond or has no such document; its message is suitable for the operator. Thread-safe. */
 public interface Machine {
 
-    /** Of the machine. */
+    /** Returns the machine's name. */
     String name();
 
-    /** Those of its running processes. */
+    /** Returns the documents of its running processes. */
     List<Document> documents() throws IOException;
 
-    /** The newest first. */
+    /** Returns the versions of a document, newest first. */
     List<Version> versions(String document) throws IOException;
 
-    /** What is in force, or was at a version. */
+    /** Returns the text of a version, or of the active one. */
     String text(String document, Optional<Integer> version) throws IOException;
 
-    /** Whether a text would do; nothing changes. */
+    /** Validates a text without applying it. */
     Outcome check(String document, String text) throws IOException;
 
-    /** Puts a text in force, or leaves all as it was. */
+    /** Activates a text, or leaves everything unchanged. */
     Begun begin(String document, Change change) throws IOException;
 
-    /**
-     * Ends a change that has begun.
-     *
-     * @param keep whether it stays, or what was before comes back
-     */
+    /** Finishes a pending change. @param keep true to commit it, false to roll it back */
     Outcome end(String document, String change, boolean keep) throws IOException;
 }

@@ -10,13 +10,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What one machine asks of another one about documents, as words: a verb, the document, and what
- * else there is; the answer is JSON. Both ends are here.
- */
+/** Client and server of the RPC protocol for another machine's documents. A request consists of a verb, the document name and an optional argument; the response is JSON. */
 public final class MachineWords {
 
-    /** Of the service that every machine has. */
+    /** The name of the RPC service. */
     public static final String NAME = "documents";
 
     private static final String LIST = "list";
@@ -32,21 +29,13 @@ public final class MachineWords {
 
     private MachineWords() {}
 
-    /** The way to another machine. */
+    /** The transport to another machine. */
     public interface Line {
-        /**
-         * Has it answer.
-         *
-         * @throws IOException where it does not, with the reason for a person
-         */
+        /** Sends a request and returns the response. @throws IOException with a message for the operator */
         String ask(List<String> words) throws IOException;
     }
 
-    /**
-     * Answers on the machine that was asked.
-     *
-     * @throws IOException for words of another version, too
-     */
+    /** Handles a request on the target machine. @throws IOException if the request fails, or comes from an incompatible version */
     public static String answer(Machine machine, List<String> words) throws IOException {
         String verb = words.isEmpty() ? "" : words.getFirst();
         if (verb.equals(LIST)) {
@@ -78,7 +67,7 @@ public final class MachineWords {
         return new IOException(machine.name() + " runs another version of this program");
     }
 
-    /** A machine at the other end of a line. */
+    /** Returns a proxy for a remote machine. */
     public static Machine at(String name, Line line) {
         return new Distant(name, line);
     }
@@ -92,9 +81,9 @@ public final class MachineWords {
                     return answer;
                 }
             } catch (JsonParseException foreign) {
-                throw new IOException(name + " answers in another way: " + foreign, foreign);
+                throw new IOException(name + " sent an invalid response: " + foreign, foreign);
             }
-            throw new IOException(name + " answers nothing");
+            throw new IOException(name + " sent an empty response");
         }
 
         @Override

@@ -7,15 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** What people call files: by their name, and by more of their path where several have it. Pure. */
+/** Derives short unique names for files: the file name, with as many parent directories as needed. */
 final class Names {
     private Names() {}
 
-    /**
-     * The files by name, in the order of their paths.
-     *
-     * @param files absolute
-     */
+    /** Returns the files by short name, in path order. @param files absolute paths */
     static Map<String, Path> of(Collection<Path> files) {
         List<Path> sorted = List.copyOf(new TreeSet<>(files));
         Map<String, Path> names = new LinkedHashMap<>();

@@ -9,30 +9,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/**
- * One change on its way to all its places or to none: all accept the text before the first one
- * takes it; then each takes it, and the next only when it runs; when the last one runs with it, all
- * are told to keep it. Used once, by one thread.
- */
+/** Applies one change to all its targets or to none. All targets first validate the text; then each activates it in turn, the next only after the previous one has reloaded; finally all commit it. Single-use and not thread-safe. */
 final class Rollout {
 
-    /**
-     * Later nothing is kept any more: a machine that takes a change back for want of time must not
-     * do so while others keep it.
-     */
+    /** The latest time to commit. It ensures that no machine rolls back on its timeout while others commit. */
     private static final long LATEST_MS = FileDocument.TIME_TO_CONFIRM.toMillis() / 2;
 
-    /** How often a machine is told to keep a change, when it does not answer. */
+    /** Commit attempts for a machine that does not respond. */
     private static final int TRIES = 3;
 
     private final List<Place> places;
     private final Change change;
     private final LongSupplier clockMs;
 
-    /** Where the change may be in force, and has to be ended. */
+    /** The targets on which the change may be active and must be committed or rolled back. */
     private final List<Place> begun = new ArrayList<>();
 
-    /** The version that each place has to have, for the person to know what he replaces. */
+    /** The version expected on each target, so that no text is replaced that the user has not seen. */
     private final Map<Place, Integer> expected = new HashMap<>();
 
     private final List<String> remarks = new ArrayList<>();
@@ -44,10 +37,7 @@ final class Rollout {
         }
     }
 
-    /**
-     * @param change of which the first place has the version seen
-     * @param clockMs any that goes on steadily
-     */
+    /** @param change its base version refers to the first target @param clockMs a monotonic clock */
     Rollout(List<Place> places, Change change, LongSupplier clockMs) {
         this.places = List.copyOf(places);
         this.change = change;
@@ -71,7 +61,7 @@ final class Rollout {
                 : keep();
     }
 
-    /** What those say who do not accept the text; empty where all do. */
+    /** Validates the text on all targets and returns their objections; empty if all accept it. */
     private Optional<String> refusal() {
         List<String> refusals = new ArrayList<>();
         for (Place place : places) {
@@ -90,11 +80,11 @@ final class Rollout {
                 : Optional.of("Nothing was changed. " + String.join("\n", refusals));
     }
 
-    /** Empty when the text is in force there, else why not. */
+    /** Activates the text on a target. Returns the error, or empty on success. */
     private Optional<String> begin(Place place) {
         try {
             Change due = change.seeing(expected.getOrDefault(place, change.seen()));
-            // Noted before: where the answer is lost, it may be in force all the same.
+            // Record it first: if the response is lost, the change may still be active.
             begun.add(place);
             Begun answer = place.machine().begin(place.document(), due);
             if (!answer.pending()) {
@@ -119,7 +109,8 @@ final class Rollout {
         }
         int current = newest(place);
         String there = place.machine().text(place.document(), Optional.of(current));
-        // Where the first has changed meanwhile it refuses, and says who did it.
+        // If the first target has changed in the meantime, it will refuse the change and name the
+        // author.
         if (newest(first) != change.seen()
                 || there.equals(change.text())
                 || there.equals(
@@ -127,7 +118,7 @@ final class Rollout {
             return current;
         }
         throw new IOException(
-                "it has another text than %s had; change it for itself, where you see what you"
+                "it has another text than %s had; change it separately, so that you see what you"
                                 .formatted(first.name())
                         + " replace");
     }
@@ -167,7 +158,7 @@ final class Rollout {
         return new Outcome(done, String.join("\n", lines));
     }
 
-    /** Empty when the place keeps the change, else what became of it. */
+    /** Commits the change on a target. Returns the error, or empty on success. */
     private Optional<String> kept(Place place) {
         String reason = "";
         for (int i = 0; i < TRIES; i++) {
@@ -181,7 +172,8 @@ final class Rollout {
             }
         }
         return Optional.of(
-                "%s answers no more, and takes the change back by itself within a minute, while the"
+                ("%s no longer responds, and rolls the change back by itself within a"
+ + " minute, while the")
                                 .formatted(place.name())
                         + " others have it: "
                         + reason);

@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/** Octets of a document as text: UTF-8, or Latin-1 where they are not. Pure. */
+/** Converts between a document's bytes and its text, using UTF-8, or Latin-1 if the bytes are not valid UTF-8. */
 final class Texts {
     private Texts() {}
 
@@ -13,7 +13,7 @@ final class Texts {
         return new String(octets, charset(octets));
     }
 
-    /** As the document that it replaces is written, if that can be. */
+    /** Encodes a text in the charset of the document it replaces, if possible. */
     static byte[] octets(String text, byte[] like) {
         Charset wanted = charset(like);
         return text.getBytes(wanted.newEncoder().canEncode(text) ? wanted : StandardCharsets.UTF_8);

@@ -1,7 +1,4 @@
-/**
- * The configurations of all machines in one place: their texts, their history, what differs, and
- * putting another text in force on several machines or on none.
- */
+/** Central management of all machines' configuration files: their text, history and differences, and all-or-nothing changes across machines. */
 @NullMarked
 package io.aplomb.daemon.config;
 

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Which machines an action is about whose processes do it. Pure. */
+/** Determines which machines' processes must execute an action. Has no side effects. */
 final class Addressees {
 
     private Addressees() {}
 
-    /** By name, in the order of the picture. */
+    /** Returns the names of the target machines, in snapshot order. */
     static List<String> of(Action action, Picture picture) {
         return switch (action) {
             case Action.OfServer(Optional<String> machine, String backend, String server, var _) ->
@@ -72,7 +72,7 @@ final class Addressees {
                 .anyMatch(each -> each.group().equals(group) && each.service().equals(service));
     }
 
-    /** Why there is nobody to ask, and what to do. */
+    /** Returns the error message for an action that has no target. */
     static String nobody(Action action) {
         return switch (action) {
             case Action.OfServer(var machine, String backend, String server, var _) ->
@@ -80,7 +80,7 @@ final class Addressees {
             case Action.Weight(var machine, String backend, String server, int _) ->
                     noServer(machine, backend, server);
             case Action.Membership change ->
-                    "no load balancer%s is concerned with the backend %s"
+                    "no load balancer%s has the backend %s"
                             .formatted(
                                     change.machine().map(name -> " on " + name).orElse(""),
                                     change.backend());
@@ -88,10 +88,10 @@ final class Addressees {
                     "no machine has the virtual IP %s now, so there is nothing to hand over"
                             .formatted(virtualIp);
             case Action.OfMonitor(String group, String service, var _) ->
-                    "no machine watches '%s' of '%s'".formatted(service, group);
-            case Action.OfNode(String node, var _) -> "nobody looks after " + node;
+                    "no machine monitors '%s' of '%s'".formatted(service, group);
+            case Action.OfNode(String node, var _) -> "no process manages " + node;
             case Action.OfResource(String resource, var _, var _) ->
-                    "nobody looks after " + resource;
+                    "no process manages " + resource;
         };
     }
 

@@ -36,24 +36,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The platform that this machine belongs to: all machines of its cluster, through the daemon; else
- * this machine alone. Any thread.
- */
+/** The platform that this machine belongs to: all machines of its cluster, reached through the daemon, or only this machine if no daemon runs. Thread-safe. */
 public final class AplombPlatform implements Platform {
 
-    /** So that no machine is taken for the one that this process runs on. */
+    /** A node name that matches no machine, so that none is treated as local. */
     private static final String NO_MACHINE = "(console)";
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.console");
 
-    /** Several viewers look once a second. */
+    /** Cache lifetime; several viewers may each poll once a second. */
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Another machine takes an address over. */
+    /** Long enough for another machine to take over a virtual IP. */
     private static final Duration DEED = Duration.ofSeconds(40);
 
-    /** Years of measurements are a megabyte or two. */
+    /** Years of availability data amount to a megabyte or two. */
     private static final Duration READING = Duration.ofSeconds(10);
 
     private final Map<String, String> environment;
@@ -67,9 +64,7 @@ public final class AplombPlatform implements Platform {
     private @Nullable Picture last;
     private long lastNs;
 
-    /**
-     * @param environment says where this machine's processes and its daemon are
-     */
+    /** @param environment locates this machine's processes and its daemon */
     public AplombPlatform(Map<String, String> environment) {
         this(environment, new DaemonLine(environment));
     }
@@ -89,18 +84,14 @@ public final class AplombPlatform implements Platform {
         this.diagnosis = new Diagnosis(environment, self, machines(_ -> true, this::askPresent));
     }
 
-    /**
-     * That of machines whose files this process sees, which is on none of them: those of a lab.
-     *
-     * @param machines those that run now
-     */
+    /** Returns the platform of a lab, whose machines' files this process can access without running on any of them. @param machines supplies the machines that are currently running */
     public static AplombPlatform seen(Supplier<List<SeenMachine>> machines, SeenEvents events) {
         return new AplombPlatform(
                 Map.of(EventJournal.NODE, NO_MACHINE, RunFolder.VARIABLE, RunFolder.OFF),
                 new SeenLine(machines, events));
     }
 
-    /** The other machines, for those who have questions of their own to them. */
+    /** Returns access to the other machines, for callers that send their own requests. */
     public Machines others() {
         return machines(name -> !name.equals(self), this::ask);
     }
@@ -144,7 +135,7 @@ public final class AplombPlatform implements Platform {
         return fresh;
     }
 
-    /** What follows is to be seen. */
+    /** Discards cached status, so that the next query shows the effect of an action. */
     private synchronized void forget() {
         last = null;
         machine.forget();
@@ -168,7 +159,7 @@ public final class AplombPlatform implements Platform {
         }
     }
 
-    /** Only names that are there become words of a command. */
+    /** Validates the node name before using it as a command argument. */
     private Outcome act(Action.OfNode action, String author) throws IOException {
         return nodes().anyMatch(action.node()::equals)
                 ? cluster.carryOut(ClusterDeeds.words(action), author)
@@ -228,16 +219,12 @@ public final class AplombPlatform implements Platform {
         return new Outcome(outcome.done(), machine + ": " + outcome.text());
     }
 
-    /**
-     * Asks a machine what its {@link Services} answer, this one or another.
-     *
-     * @throws IOException why there is no answer, for a person
-     */
+    /** Sends a request to the {@link Services} of this or another machine. @throws IOException with a message for the operator, if there is no response */
     String ask(String name, List<String> question) throws IOException {
         return name.equals(self) ? services.answer(question) : line.ask(name, question);
     }
 
-    /** The same; nobody waits for a machine that is away. */
+    /** Like {@link #ask}, but fails at once if the machine is known to be unreachable. */
     private String askPresent(String name, List<String> question) throws IOException {
         for (MachinePart part : picture().machines()) {
             if (part.name().equals(name) && !part.reachable()) {
@@ -259,11 +246,7 @@ public final class AplombPlatform implements Platform {
         return Measurements.json(ledgers(), since, System.currentTimeMillis());
     }
 
-    /**
-     * What all machines have measured of their services; those that do not answer are left out.
-     *
-     * @throws IOException where nobody can be asked
-     */
+    /** Returns the availability ledgers of all machines that respond. @throws IOException if the machines cannot be listed */
     public List<String> ledgers() throws IOException {
         List<Callable<String>> questions = new ArrayList<>();
         for (MachinePart each : picture().machines()) {
@@ -304,7 +287,7 @@ public final class AplombPlatform implements Platform {
         return documents.apply(places, seen, text, author, why);
     }
 
-    /** All machines that have any; those that are away answer that they are. */
+    /** Returns configuration access for every machine. Calls to unreachable ones fail at once. */
     private List<Machine> machines() throws IOException {
         List<Machine> machines = new ArrayList<>();
         for (MachinePart part : picture().machines()) {
@@ -320,12 +303,12 @@ public final class AplombPlatform implements Platform {
         return question;
     }
 
-    /** The name of this machine. */
+    /** Returns the name of this machine. */
     String self() {
         return self;
     }
 
-    /** The configurations of all machines. */
+    /** Returns the configurations of all machines. */
     public Documents configurations() {
         return documents;
     }

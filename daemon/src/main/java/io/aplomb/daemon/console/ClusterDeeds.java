@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a person does to nodes and resources, as words of pcs; so the history tells of it. */
+/** Executes node and resource actions as pcs commands, so that they appear in the cluster's history. */
 final class ClusterDeeds {
 
     private final PlatformLine daemon;
@@ -19,7 +19,7 @@ final class ClusterDeeds {
         this.daemon = daemon;
     }
 
-    /** The words for a node. */
+    /** Returns the pcs arguments for a node action. */
     static List<String> words(Action.OfNode action) {
         NodeVerb verb = action.verb();
         List<String> words =
@@ -35,7 +35,7 @@ final class ClusterDeeds {
         return with(words, action.node());
     }
 
-    /** The words for a resource. */
+    /** Returns the pcs arguments for a resource action. */
     static List<String> words(Action.OfResource action) {
         ResourceVerb verb = action.verb();
         List<String> words =
@@ -59,7 +59,7 @@ final class ClusterDeeds {
         return all;
     }
 
-    /** Has it done. */
+    /** Runs the pcs command. */
     Outcome carryOut(List<String> words, String author) throws IOException {
         try {
             Captured.Answer answer = daemon.pcs(words, author);
@@ -73,7 +73,7 @@ final class ClusterDeeds {
         }
     }
 
-    /** Without the words that only a terminal needs. */
+    /** Returns the command's output without the "Error:" and "Warning:" prefixes. */
     static String text(Captured.Answer answer) {
         return (answer.output() + answer.errors())
                 .lines()

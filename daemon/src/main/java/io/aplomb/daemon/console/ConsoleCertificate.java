@@ -9,14 +9,10 @@ import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
-/**
- * What a console shows who comes by HTTPS.
- *
- * @param about for the person who starts it; empty where there is nothing to say
- */
+/** The TLS certificate that the console presents. @param about a notice to print at startup; may be empty */
 record ConsoleCertificate(SSLContext context, String about) {
 
-    /** One that others vouch for. */
+    /** Loads a certificate and key from a PEM file. */
     static ConsoleCertificate of(Path file) throws IOException {
         try {
             return new ConsoleCertificate(ServerCertificate.context(file), "");
@@ -25,7 +21,7 @@ record ConsoleCertificate(SSLContext context, String about) {
         }
     }
 
-    /** One that is made at the first time and kept in that folder. */
+    /** Returns a self-signed certificate, which is generated on first use and stored in the directory. */
     static ConsoleCertificate own(Path folder) throws IOException {
         HostIdentity identity = HostIdentity.of(folder);
         try {
@@ -34,11 +30,11 @@ record ConsoleCertificate(SSLContext context, String about) {
             context.init(new KeyManager[] {key}, null, null);
             return new ConsoleCertificate(
                     context,
-                    ("Browsers will warn of its certificate, which it made itself: %s%n"
-                                    + "Name one that they know with %s.")
+                    ("Browsers will warn about its self-signed certificate: %s%nSupply a"
+ + " trusted one with %s.")
                             .formatted(identity.fingerprint(), ConsoleSpec.CERTIFICATE));
         } catch (GeneralSecurityException impossible) {
-            throw new IOException("no TLS: " + impossible.getMessage(), impossible);
+            throw new IOException("cannot set up TLS: " + impossible.getMessage(), impossible);
         }
     }
 }

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb console}: one place to watch the platform and to act. */
+/** The {@code aplomb console} command, which serves the web console and manages its tokens. */
 public final class ConsoleCommand {
 
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "console";
 
     private static final int OK = 0;
@@ -34,10 +34,7 @@ public final class ConsoleCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param environment says where this machine's processes and its daemon are
-     * @param signals takes over the signals of the process, called once, before anything is opened
-     */
+    /** @param environment locates this machine's processes and its daemon @param signals installs the signal handlers; called once, before anything is opened */
     public ConsoleCommand(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
@@ -49,12 +46,12 @@ public final class ConsoleCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         return ConsoleSpec.console();
     }
 
-    /** Runs it until a signal ends it; the exit code is 1 where it cannot. */
+    /** Runs the command; the server runs until it receives a signal. Returns 1 on failure. */
     public int run(ParseResult command) {
         try {
             if (command.hasSubcommand()) {
@@ -80,7 +77,7 @@ public final class ConsoleCommand {
                 "SUDO_USER", environment.getOrDefault("USER", System.getProperty("user.name", "")));
     }
 
-    /** Where a console keeps who may use it, and who did what. */
+    /** Returns the directory for the console's tokens and audit log. */
     private Path folder() throws IOException {
         return StateFolder.of(environment)
                 .orElseThrow(() -> new IOException("there is no HOME to keep tokens in"))
@@ -119,7 +116,7 @@ public final class ConsoleCommand {
                     .ifPresent(out::println);
             out.flush();
             while (requests.take() == ProcessSignals.Request.RELOAD) {
-                err.println("aplomb console: there is nothing to read again");
+                err.println("aplomb console: there is nothing to reload");
             }
         } catch (BindException refused) {
             throw ConsoleTrouble.of(refused, address);
@@ -139,7 +136,7 @@ public final class ConsoleCommand {
                                                         listen)));
     }
 
-    /** Tokens do not pass other machines in the clear. */
+    /** Selects the certificate. Non-loopback addresses always use TLS, so that tokens never cross the network in clear text. */
     private static Optional<ConsoleCertificate> certificate(
             ParseResult command, InetSocketAddress address, Path folder) throws IOException {
         String file = command.matchedOptionValue(ConsoleSpec.CERTIFICATE, "");

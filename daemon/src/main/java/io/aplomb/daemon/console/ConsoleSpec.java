@@ -7,10 +7,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What the command line of {@code aplomb console} accepts. */
+/** The command-line syntax of {@code aplomb console}. */
 final class ConsoleSpec {
 
-    /** Where Module 16's statistics page is, too, and people look. */
+    /** The customary port of HAProxy's statistics page, also used in Module 16. */
     static final String USUAL_ADDRESS = "127.0.0.1:8404";
 
     static final String LISTEN = "--listen";
@@ -32,20 +32,19 @@ final class ConsoleSpec {
         CommandSpec command = CommandSpec.create().name(ConsoleCommand.NAME);
         command.usageMessage()
                 .description(
-                        "One place to watch the platform and to act: web pages and an API, for this"
-                                + " machine and its cluster.");
+                        "Web console and API to monitor and operate this machine and its cluster.");
         command.addOption(
                 valued(LISTEN, "ADDRESS:PORT")
                         .description(
-                                "Where it is served (default: %s). Where other machines reach it, by"
+                                "Listening address (default: %s). Non-loopback addresses use"
                                                 .formatted(USUAL_ADDRESS)
-                                        + " HTTPS alone.")
+                                        + " HTTPS only.")
                         .build());
         command.addOption(
                 valued(CERTIFICATE, "FILE")
                         .description(
-                                "Certificate, chain and key in PEM, for HTTPS (default: one that"
-                                        + " the console makes itself).")
+                                "Certificate, chain and key in PEM, for HTTPS (default: a self-signed"
+ + " certificate).")
                         .build());
         command.addOption(
                 OptionSpec.builder(HOST)
@@ -54,32 +53,32 @@ final class ConsoleSpec {
                         .arity("1")
                         .paramLabel("NAME")
                         .description(
-                                "A name by which people ask for it, besides addresses, localhost"
-                                        + " and the machine's own name; repeatable.")
+                                "A host name to accept besides IP addresses, localhost and the"
+ + " machine's own name; repeatable.")
                         .build());
         command.addOption(
                 Options.flag(
                         PICTURE,
-                        "Print how all machines stand now, as JSON, and end: what the API"
-                                + " answers at /api/v1/platform."));
+                        "Print the status of all machines as JSON and exit, as the API does"
+ + " at /api/v1/platform."));
         return command.addSubcommand(TOKEN, tokens());
     }
 
     private static CommandSpec tokens() {
-        CommandSpec tokens = child(TOKEN, "Who may use the console, and for what.");
+        CommandSpec tokens = child(TOKEN, "Manage the console's access tokens.");
         tokens.usageMessage().synopsisSubcommandLabel("COMMAND");
-        tokens.addSubcommand(LIST, child(LIST, "Who has a token."));
+        tokens.addSubcommand(LIST, child(LIST, "List the tokens."));
         tokens.addSubcommand(
                 ADD,
-                named(child(ADD, "Make a token and print it, this once."))
+                named(child(ADD, "Create a token and print it. It is shown only once."))
                         .addOption(
                                 OptionSpec.builder(ROLE)
                                         .type(Role.class)
                                         .arity("1")
                                         .paramLabel("viewer|operator|admin")
-                                        .description("What its holder may do (default: viewer).")
+                                        .description("The token's role (default: viewer).")
                                         .build()));
-        tokens.addSubcommand(REMOVE, named(child(REMOVE, "Take a token away.")));
+        tokens.addSubcommand(REMOVE, named(child(REMOVE, "Remove a token.")));
         return tokens;
     }
 
@@ -97,7 +96,7 @@ final class ConsoleSpec {
                         .arity("1")
                         .type(String.class)
                         .paramLabel("NAME")
-                        .description("Of who holds it: letters, digits and . _ @ -")
+                        .description("The token's name: letters, digits and . _ @ -")
                         .build());
     }
 

@@ -10,20 +10,20 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Why a console cannot be, and what to do, in words for people. */
+/** Turns I/O errors of the console command into messages with advice. */
 final class ConsoleTrouble {
 
     private ConsoleTrouble() {}
 
-    /** Of the address that was asked for. */
+    /** Explains a failure to bind the listening address. */
     static IOException of(BindException refused, InetSocketAddress address) {
         String place = Place.text(address);
         String reason = String.valueOf(refused.getMessage());
         String told =
                 switch (reason) {
                     case "Address already in use" ->
-                            ("%s is taken by another program (ss -ltnp tells which); name another"
-                                            + " place: aplomb console %s %s")
+                            ("%s is taken by another program (ss -ltnp shows which); choose"
+ + " another address: aplomb console %s %s")
                                     .formatted(
                                             place,
                                             ConsoleSpec.LISTEN,
@@ -40,7 +40,7 @@ final class ConsoleTrouble {
         return new IOException(told, refused);
     }
 
-    /** Of anything else; those of files say only which file. */
+    /** Explains any other error. File system exceptions otherwise name only the file. */
     static String text(IOException failed) {
         return switch (failed) {
             case AccessDeniedException denied ->
@@ -62,7 +62,7 @@ final class ConsoleTrouble {
                 return ": %s belongs to %s"
                         .formatted(place, Files.getOwner(place, LinkOption.NOFOLLOW_LINKS));
             } catch (IOException hidden) {
-                // Whoever may not see it sees the folder around it.
+                // The owner cannot be read; try the parent directory.
             }
         }
         return "";

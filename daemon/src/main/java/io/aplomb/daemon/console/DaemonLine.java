@@ -12,23 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The way through a machine's cluster daemon. */
+/** Reaches all machines through one machine's cluster daemon. */
 final class DaemonLine implements PlatformLine {
 
     private static final String MACHINES = "machines";
 
     private final Path socket;
 
-    /**
-     * @param environment says which daemon
-     */
+    /** @param environment locates the daemon */
     DaemonLine(Map<String, String> environment) {
         this(StateDirectory.of(environment).socket());
     }
 
-    /**
-     * @param socket of the daemon
-     */
+    /** @param socket the daemon's admin socket */
     DaemonLine(Path socket) {
         this.socket = socket;
     }

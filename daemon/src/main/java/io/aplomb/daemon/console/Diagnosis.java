@@ -17,20 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the doctor finds on all machines, for as many viewers as there are. A machine listens for
- * adverts, resolves names and writes to its disk; nobody waits for that. Who is not done is told of
- * as he was a while ago, and the next question finds him as he is. Any thread.
- */
+/** Runs the doctor on all machines and caches the results for the console's viewers. An examination listens for adverts, resolves names and writes to disk, which can take too long to wait for. A machine that has not finished is reported with its previous result, and a later call gets the new one. Thread-safe. */
 final class Diagnosis {
 
-    /** People wait two seconds, and who the machines are has to be asked first. */
+    /** Keeps the response under two seconds, including the query for the machine list. */
     private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /** Several people look, or one looks again. */
+    /** Results this recent are reused for repeated or concurrent requests. */
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** What is older says nothing of now. */
+    /** Older results are not shown. */
     private static final long STALE_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final HouseDoctor doctor;
@@ -38,23 +34,21 @@ final class Diagnosis {
     private final boolean french;
     private final Map<String, Visit> visits = new HashMap<>();
 
-    /** One machine: what it answered last, and its next answer while it is at it. */
+    /** One machine's last result and its examination in progress, if any. */
     private static final class Visit {
         private @Nullable Answer last;
         private long lastNs;
         private @Nullable CompletableFuture<Answer> next;
     }
 
-    /**
-     * @param machines all that are to be examined
-     */
+    /** @param machines the machines to examine */
     Diagnosis(Map<String, String> environment, String self, Machines machines) {
         this.doctor = new HouseDoctor(environment, self, ProgramVersion.number());
         this.machines = machines;
         this.french = SpokenLanguage.isFrench(Optional.empty(), environment);
     }
 
-    /** As JSON. */
+    /** Returns the findings as JSON. */
     synchronized String get() throws IOException {
         long nowNs = System.nanoTime();
         List<String> names = machines.names();
@@ -97,7 +91,7 @@ final class Diagnosis {
                 visit.lastNs = System.nanoTime();
                 visit.next = null;
             } catch (TimeoutException busy) {
-                // it answers whoever asks next
+                // A later call picks up the result.
             } catch (ExecutionException impossible) {
                 throw new IllegalStateException(impossible);
             } catch (InterruptedException ended) {

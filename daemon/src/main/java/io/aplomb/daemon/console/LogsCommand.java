@@ -9,10 +9,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb logs}: what the processes of a machine have logged last. */
+/** The {@code aplomb logs} command, which prints the recent log lines of a machine's processes. */
 public final class LogsCommand {
 
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "logs";
 
     private static final String LINES = "--lines";
@@ -24,28 +24,26 @@ public final class LogsCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param environment says where this machine's processes and its daemon are
-     */
+    /** @param environment locates this machine's processes and its daemon */
     public LogsCommand(Map<String, String> environment, PrintStream out, PrintStream err) {
         this.environment = environment;
         this.out = out;
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "What this program's processes on a machine have logged last, by time,"
-                                + " wherever it goes otherwise.");
+                        "Print the recent log lines of Aplomb's processes on a machine in"
+ + " time order, whatever their log destination.");
         command.addOption(
                 OptionSpec.builder("-n", LINES)
                         .type(int.class)
                         .arity("1")
                         .paramLabel("LINES")
-                        .description("How many lines (default: 100).")
+                        .description("Number of lines (default: 100).")
                         .build());
         command.addPositional(
                 PositionalParamSpec.builder()
@@ -53,12 +51,12 @@ public final class LogsCommand {
                         .arity("0..1")
                         .type(String.class)
                         .paramLabel("MACHINE")
-                        .description("This one, if not given.")
+                        .description("The machine (default: this one).")
                         .build());
         return command;
     }
 
-    /** Prints them; the exit code is 1 where the machine does not answer. */
+    /** Prints the lines. Returns 1 if the machine does not respond. */
     public int run(ParseResult command) {
         AplombPlatform platform = new AplombPlatform(environment);
         try {

@@ -18,16 +18,13 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What the processes of a machine have logged last: those that run tell it themselves, wherever it
- * goes otherwise; those that have ended are in the journal, where there is one.
- */
+/** Collects the recent log lines of a machine's processes. Running processes return their own, whatever their log destination; those of exited processes come from the systemd journal, if there is one. */
 final class MachineLog {
 
-    /** Of the service. */
+    /** The service name. */
     static final String NAME = "log";
 
-    /** A person reads no more. */
+    /** More than an operator would read. */
     static final int MAX_LINES = 10_000;
 
     private static final DateTimeFormatter TIME =
@@ -37,11 +34,7 @@ final class MachineLog {
 
     private MachineLog() {}
 
-    /**
-     * Answers on the machine.
-     *
-     * @param words how many lines
-     */
+    /** Handles the request on the target machine. @param words the number of lines */
     static String answer(Map<String, String> environment, List<String> words) throws IOException {
         int most = Math.clamp(Integer.parseInt(words.getFirst()), 0, MAX_LINES);
         Desks desks = new Desks(environment);
@@ -56,14 +49,14 @@ final class MachineLog {
                                 .toList());
                 running.add(process.processId());
             } catch (IOException ended) {
-                LOG.debug("{}has ended meanwhile: {}", who, ended.getMessage());
+                LOG.debug("{}has exited in the meantime: {}", who, ended.getMessage());
             }
         }
         all.add(Journal.lines(most, running));
         return PlatformJson.write(LogLine.merged(all, most).toArray(LogLine[]::new));
     }
 
-    /** That answer for people, with times of this machine's zone. */
+    /** Formats a response for display, in this machine's time zone. */
     static List<String> lines(String answer) throws IOException {
         return Arrays.stream(PlatformJson.read(answer, LogLine[].class))
                 .map(line -> TIME.format(Instant.ofEpochMilli(line.atMs())) + " " + line.text())

@@ -4,17 +4,17 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** Where a console is, in words for people. */
+/** Formats the console's address for display. */
 final class Place {
 
     private Place() {}
 
-    /** {@code 127.0.0.1:8404}, {@code [::1]:8404}. */
+    /** Returns {@code 127.0.0.1:8404} or {@code [::1]:8404}. */
     static String text(InetSocketAddress address) {
         return text(address.getAddress().getHostAddress()) + ":" + address.getPort();
     }
 
-    /** What to open in a browser. */
+    /** Returns the URL to open in a browser. */
     static String url(InetSocketAddress address, boolean encrypted) {
         String host =
                 address.getAddress().isAnyLocalAddress()

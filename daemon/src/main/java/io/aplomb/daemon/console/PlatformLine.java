@@ -7,31 +7,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The way to all machines of a platform. Any thread. */
+/** Client that reaches all machines of a platform. Thread-safe. */
 interface PlatformLine {
 
-    /**
-     * How they stand.
-     *
-     * @return empty where there is no way: this machine is alone
-     */
+    /** Returns the status of all machines. @return empty if there is no daemon, so this machine is standalone */
     Optional<Picture> picture() throws IOException;
 
-    /**
-     * What the processes of all machines have written down, one event a line.
-     *
-     * @return empty where there is no way
-     */
+    /** Returns the recorded events of all machines, one per line. @return empty if there is no daemon */
     Optional<String> events() throws IOException;
 
-    /** Asks a machine what its {@link Services} answer. */
+    /** Sends a request to a machine's {@link Services} and returns the response. */
     String ask(String machine, List<String> question) throws IOException;
 
-    /**
-     * Has a command of pcs carried out.
-     *
-     * @param author for the history
-     * @throws NobodyThereException where there is no way
-     */
+    /** Runs a pcs command. @param author the user name to record in the history @throws NobodyThereException if there is no daemon */
     Captured.Answer pcs(List<String> words, String author) throws IOException;
 }

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where the events of a lab are: what was done to it, and what its machines wrote, on or off. */
+/** Locates a lab's events: the injected faults and the events of all its machines, running or not. */
 @FunctionalInterface
 public interface SeenEvents {
-    /** The folders that there are now. Any thread. */
+    /** Returns the current event directories. Thread-safe. */
     List<Path> places() throws IOException;
 }

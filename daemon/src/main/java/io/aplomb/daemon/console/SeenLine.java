@@ -18,22 +18,19 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * The way to machines whose files this process sees: each through its own daemon, whether it
- * belongs to the cluster or, as load balancers often do, to none.
- */
+/** Reaches lab machines through their file systems, each by its own daemon. This includes machines outside the cluster, which load balancers often are. */
 final class SeenLine implements PlatformLine {
 
-    /** One that is stopped does not hold the others up. */
+    /** Keeps a suspended machine from delaying the others. */
     private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Supplier<List<SeenMachine>> machines;
     private final SeenEvents events;
 
-    /** Those outside of the cluster, as they were last. */
+    /** The last known status of the machines outside the cluster. */
     private final Map<String, MachinePart> outside = new LinkedHashMap<>();
 
-    /** Whose daemon tells of the cluster; empty for none. */
+    /** The machine whose daemon reports on the cluster; empty if there is none. */
     private String speaker = "";
 
     private List<String> members = List.of();
@@ -46,7 +43,7 @@ final class SeenLine implements PlatformLine {
     @Override
     public synchronized Optional<Picture> picture() throws IOException {
         List<SeenMachine> running = running();
-        // All that belong to the cluster tell the same, so one is enough.
+        // All cluster members report the same status, so one is enough.
         Predicate<SeenMachine> first =
                 each -> each.name().equals(speaker) || !members.contains(each.name());
         List<Picture> told = new ArrayList<>(pictures(running, first));

@@ -4,11 +4,7 @@ import io.aplomb.host.process.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A machine that runs, and whose files this process sees.
- *
- * @param root where its files are; another place after each boot
- */
+/** A running lab machine whose files this process can access. @param root its root directory, which changes with each boot */
 public record SeenMachine(String name, Path root) {
 
     private Path socket() {
@@ -16,7 +12,7 @@ public record SeenMachine(String name, Path root) {
                 .socket();
     }
 
-    /** Whether a console can ask it. */
+    /** Returns whether its daemon's socket exists, so that the console can query it. */
     public boolean hasDaemon() {
         return Files.exists(socket());
     }

@@ -11,19 +11,15 @@ import io.aplomb.monitoring.cli.MonitorFolder;
 import io.aplomb.monitoring.node.MonitorFiles;
 import java.util.Map;
 
-/** What every machine does for the console. One list, for the daemon and the console itself. */
+/** The RPC services that every machine provides to the console. The daemon and the console share this list. */
 public final class Services {
 
-    /** What the machine has measured, as {@link MonitorFiles#ledger} has it. */
+    /** The service that returns the machine's availability data; see {@link MonitorFiles#ledger}. */
     static final String LEDGER = "ledger";
 
     private Services() {}
 
-    /**
-     * All of it.
-     *
-     * @param environment of the process that answers
-     */
+    /** Returns all services. @param environment the environment of the serving process */
     public static MachineServices of(Map<String, String> environment) {
         String name = EventJournal.nodeName(environment);
         String version = ProgramVersion.number();

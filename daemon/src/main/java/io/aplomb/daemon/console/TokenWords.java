@@ -14,34 +14,24 @@ import java.util.Optional;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/**
- * {@code aplomb console token ...}; a console that runs knows of it at its next question, and its
- * audit log has it.
- */
+/** The {@code aplomb console token} subcommands. Changes are written to the audit log, and a running console sees them on its next request. */
 final class TokenWords {
 
-    /** In the audit log, where others have an address. */
+    /** Takes the place of the client address in the audit log. */
     private static final String TERMINAL = "terminal";
 
     private final Path folder;
     private final Author author;
     private final PrintStream out;
 
-    /**
-     * @param folder of the console
-     * @param person who calls, for the audit log
-     */
+    /** @param folder the console's directory @param person the calling user, for the audit log */
     TokenWords(Path folder, String person, PrintStream out) {
         this.folder = folder;
         this.author = new Author(person, "", TERMINAL);
         this.out = out;
     }
 
-    /**
-     * Does what the words after {@code token} say.
-     *
-     * @throws IOException why not, for a person
-     */
+    /** Runs the subcommand after {@code token}. @throws IOException with a message for the operator */
     void carryOut(ParseResult token) throws IOException {
         if (!token.hasSubcommand()) {
             throw new ParameterException(
@@ -65,7 +55,7 @@ final class TokenWords {
         String name = name(command);
         if (!TokenStore.mayBeNamed(name)) {
             throw new IOException(
-                    "'%s' cannot be a name: it has letters, digits and . _ @ - only, at most 64"
+                    "'%s' is not a valid name: use at most 64 letters, digits and . _ @ -"
                             .formatted(name));
         }
         Role role = command.matchedOptionValue(ConsoleSpec.ROLE, Role.VIEWER);
@@ -76,8 +66,7 @@ final class TokenWords {
                 text.orElseThrow(
                         () ->
                                 new IOException(
-                                        ("there is a token '%1$s' already; take it away first:"
-                                                        + " aplomb console token remove %1$s")
+                                        ("token '%1$s' already exists; remove it first: aplomb console token remove %1$s")
                                                 .formatted(name))));
     }
 
@@ -87,7 +76,7 @@ final class TokenWords {
         end(deed, removed);
         if (!removed) {
             throw new IOException(
-                    "there is no token '%s'; aplomb console token list tells which there are"
+                    "there is no token '%s'; see aplomb console token list"
                             .formatted(name));
         }
     }

@@ -1,4 +1,4 @@
-/** What the console knows of the platform and does to it, and the command that starts it. */
+/** Connects the web console to the platform, and provides the command that starts it. */
 @NullMarked
 package io.aplomb.daemon.console;
 

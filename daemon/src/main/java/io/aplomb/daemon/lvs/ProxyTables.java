@@ -17,11 +17,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Virtual servers behind the TCP proxy of this program, in this process ({@code --lvs-fallback
- * proxy}): each change of servers is a reload of the proxy, which keeps connections and what it
- * remembers of clients.
- */
+/** Implementation of virtual servers by an in-process TCP proxy ({@code --lvs-fallback proxy}). Each change of servers reloads the proxy, which keeps its connections and stick tables. */
 public final class ProxyTables implements ServerTables {
 
     private final ProxyProgram program;
@@ -103,7 +99,7 @@ public final class ProxyTables implements ServerTables {
         file = null;
     }
 
-    /** Everything went with {@link #clear}. */
+    /** Does nothing, because {@link #clear} has released everything. */
     @Override
     public void close() {}
 }

@@ -9,14 +9,10 @@ import io.aplomb.vip.virtualserver.ServerTables.Served;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Virtual servers in HAProxy's language, mode tcp. Schedulers become the nearest algorithm: those
- * that count connections {@code leastconn}, hashes of the client {@code source}. Who is alive is
- * decided outside, so servers have no checks here.
- */
+/** Generator of an HAProxy configuration in TCP mode for virtual servers. Each scheduler maps to the closest algorithm: {@code leastconn} for those that count connections and {@code source} for hashes. The servers have no checks, because the virtual server's own checks determine the pool. */
 final class ProxyText {
 
-    /** HAProxy's largest; larger ones are scaled down. */
+    /** HAProxy's maximum weight. Larger weights are scaled down. */
     private static final int LARGEST_WEIGHT = 256;
 
     private static final String HEAD =
@@ -47,7 +43,7 @@ final class ProxyText {
     private static void section(
             StringBuilder text, Served served, Service.Addresses addresses, int number) {
         VirtualServer server = served.server();
-        // The name's brackets and spaces are no letters of a section's name.
+        // Brackets and spaces are not valid in a section name.
         String name = server.name().replaceAll("[^A-Za-z0-9.:]", "_");
         text.append("listen %s-%d%n".formatted(name, number));
         text.append(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three machines, two of them at the other end of a line that may break. */
+/** Tests changes across three machines, two of them behind a connection that can fail. */
 class DocumentsTest {
     static final String OLD = "old\n";
     static final String NEW = "new\n";
@@ -107,7 +107,7 @@ class DocumentsTest {
                 .hasMessage("no process on lb2 runs with 'x'; there are: haproxy.cfg");
     }
 
-    /** Before the last step of the change, which tells the machines to keep it. */
+    /** The connection fails at every point before the commit, which is the last step. */
     @Test
     void lineThatBreaksAnywhere_leavesAllWithTheSameTextAfterAMinute() throws IOException {
         int answers = 0;
@@ -122,7 +122,7 @@ class DocumentsTest {
             now = now.plus(FileDocument.TIME_TO_CONFIRM);
             fakes.forEach(fake -> fake.later.forEach(Runnable::run));
             if (outcome.text().contains("while the others have it")) {
-                assertThat(outcome.text()).contains("lb3 answers no more");
+                assertThat(outcome.text()).contains("lb3 no longer responds");
                 assertThat(fakes.get(2).running).isEqualTo(OLD);
             } else {
                 assertOld();

@@ -9,7 +9,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine whose one process reads a text, and the line to it. */
+/** A fake machine with one process that reads a configuration, and the connection to it. */
 final class FakeMachine implements Holder {
     final String name;
     final Path file;
@@ -17,7 +17,7 @@ final class FakeMachine implements Holder {
     String running = DocumentsTest.OLD;
     int reloads;
 
-    /** What the machine does when the time to confirm a change is over. */
+    /** The tasks scheduled for when the confirmation timeout expires. */
     final List<Runnable> later = new ArrayList<>();
 
     boolean refuses;

@@ -168,7 +168,7 @@ class FileDocumentTest {
                 .isEqualTo("# éé\n".getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Killed before and after each thing that it does: the old state is there, or the new one. */
+    /** A crash before or after any step leaves either the old or the new state. */
     @Test
     void change_interruptedAnywhere_leavesTheOldStateOrTheNewOne() throws IOException {
         List<String> outcomes = new ArrayList<>();
@@ -195,12 +195,12 @@ class FileDocumentTest {
             assertThat(folder.resolve("history/pending")).doesNotExist();
             outcomes.add(killed ? text.strip() : "whole");
         }
-        // note, file, reload and the name of the version: each is died before and after
+        // Four steps (pending record, file, reload, rename), each with a crash before and after.
         assertThat(outcomes)
                 .containsExactly("old", "old", "old", "old", "old", "old", "old", "new", "whole");
     }
 
-    /** The same for taking a change back: it is the old state whenever it is interrupted. */
+    /** A crash at any step of a rollback leaves the old state. */
     @Test
     void takingBack_interruptedAnywhere_leavesTheOldState() throws IOException {
         boolean whole = false;
@@ -251,7 +251,7 @@ class FileDocumentTest {
         return document(new LocalDisk());
     }
 
-    /** A new one each time, as each process has its own. */
+    /** Returns a new instance each time, as each process has its own. */
     private FileDocument document(Disk disk) {
         return new FileDocument(
                 file,
@@ -262,7 +262,7 @@ class FileDocumentTest {
                 clock);
     }
 
-    /** A process that runs with a text. */
+    /** A fake process that uses the file. */
     private static final class Reader implements Holder {
         private final Path file;
         private Killer killer = new Killer(Integer.MAX_VALUE);

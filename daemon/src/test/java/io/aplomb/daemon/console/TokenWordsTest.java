@@ -36,7 +36,7 @@ class TokenWordsTest {
                         out,
                         out);
         CommandLine line = new CommandLine(ConsoleCommand.spec());
-        line.setCaseInsensitiveEnumValuesAllowed(true); // as the whole program has it
+        line.setCaseInsensitiveEnumValuesAllowed(true); // As the main program configures it.
         return command.run(line.parseArgs(words));
     }
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** Whether virtual routers of one number on one network understand each other. */
+/** Checks that VRRP routers with the same VRID on one network accept each other's adverts. */
 public final class AdvertChecks {
     private AdvertChecks() {}
 
-    /** Each sender is told of once. */
+    /** Returns the conflicts, reporting each sender once. */
     public static List<Found> of(List<RouterFile> files, List<HeardAdvert> heard) {
         List<Found> found = new ArrayList<>();
         Set<String> told = new HashSet<>();

@@ -7,20 +7,16 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether browsers will take what a proxy shows them, tomorrow too. */
+/** Checks that browsers will accept the proxy's certificates, now and in the near future. */
 public final class CertificateChecks {
     private static final long DAY_MS = 86_400_000;
 
-    /** Automatic renewal happens 30 days before the end; whoever is later has missed it. */
+    /** Automatic renewal happens 30 days before expiry, so a certificate this close to expiry has missed it. */
     private static final long SOON_DAYS = 21;
 
     private CertificateChecks() {}
 
-    /**
-     * Judges them.
-     *
-     * @param nowMs in milliseconds since 1970
-     */
+    /** Checks the certificates. @param nowMs the current time, in epoch milliseconds */
     public static List<Found> of(List<CertificateFile> certificates, long nowMs) {
         List<Found> found = new ArrayList<>();
         for (CertificateFile certificate : certificates) {

@@ -7,17 +7,13 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether a cluster can do what it is for when a node fails. */
+/** Checks that a cluster is configured to survive a node failure. */
 public final class ClusterChecks {
     private static final int PAIR = 2;
 
     private ClusterChecks() {}
 
-    /**
-     * Judges a cluster.
-     *
-     * @param now for rules with dates
-     */
+    /** Checks one cluster. @param now the time at which to evaluate date rules */
     public static List<Found> of(ClusterFile cluster, OffsetDateTime now) {
         List<Found> found = new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));
         StatusReport report = StatusReport.of(cluster.base(), now);
@@ -77,7 +73,7 @@ public final class ClusterChecks {
         }
     }
 
-    /** A device that another node can use; a watchdog is none. */
+    /** Returns whether there is a fencing device that another node can use. A watchdog does not count. */
     private static boolean hasDevice(Element in) {
         return (in.is("primitive") && "stonith".equals(in.attribute("class")))
                 || in.children().stream().anyMatch(ClusterChecks::hasDevice);

@@ -15,18 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * What is wrong in configurations: all that their readers say, and what is allowed but does not do
- * what a high availability is for.
- */
+/** Checks configurations: reports the parsers' diagnostics, and valid settings that undermine high availability. */
 public final class ConfigurationChecks {
-    /** {@code killall -0 haproxy}, {@code pidof haproxy}, {@code pgrep haproxy}. */
+    /** Matches scripts that only test whether a process exists, such as {@code killall -0 haproxy}, {@code pidof haproxy} or {@code pgrep haproxy}. */
     private static final Pattern ASKS_FOR_PROCESS =
             Pattern.compile("(\\S*/)?(killall -0|kill -0|pidof|pgrep)\\b.*");
 
     private ConfigurationChecks() {}
 
-    /** What a reader said of a file. */
+    /** Converts a parser's diagnostics. */
     public static List<Found> diagnostics(List<Diagnostic> diagnostics) {
         List<Found> found = new ArrayList<>();
         for (Diagnostic diagnostic : diagnostics) {
@@ -51,7 +48,7 @@ public final class ConfigurationChecks {
         return found;
     }
 
-    /** Of a load balancer. */
+    /** Checks a load balancer configuration. */
     public static List<Found> proxy(ProxyFile file) {
         List<Found> found = new ArrayList<>(diagnostics(file.diagnostics()));
         ProxyConfig config = file.config();
@@ -107,7 +104,7 @@ public final class ConfigurationChecks {
                                                 proxy.name())));
     }
 
-    /** Of virtual routers; what weights do is told by {@link WeightChecks}. */
+    /** Checks a VRRP configuration, except for the weights, which {@link WeightChecks} covers. */
     public static List<Found> routers(RouterFile file) {
         List<Found> found = new ArrayList<>(diagnostics(file.diagnostics()));
         VrrpConfig config = file.config();

@@ -11,15 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** All checks, in the order in which people read them: the worst first. */
+/** Runs all checks and sorts the results, most severe first. */
 public final class Examination {
     private Examination() {}
 
-    /**
-     * Of a machine.
-     *
-     * @param french the language of what other parts of Aplomb say
-     */
+    /** Checks a machine. @param french whether messages that come from other Aplomb components are in French */
     public static List<Found> of(MachineFacts machine, OffsetDateTime now, boolean french) {
         Configurations wanted = machine.configurations();
         String name = machine.card().machine();
@@ -43,7 +39,7 @@ public final class Examination {
         return sorted(found);
     }
 
-    /** Of configurations alone, wherever they may be in force. */
+    /** Checks configurations alone, independently of any machine. */
     public static List<Found> of(Configurations wanted, OffsetDateTime now, boolean french) {
         return sorted(configurations(wanted, List.of(), now, french));
     }
@@ -64,7 +60,7 @@ public final class Examination {
         return found;
     }
 
-    /** Those that are equally bad stay in their order. */
+    /** Sorts by severity. The sort is stable. */
     private static List<Found> sorted(List<Found> found) {
         return found.stream().sorted(Comparator.comparing(Found::severity)).toList();
     }

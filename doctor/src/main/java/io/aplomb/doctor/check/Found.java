@@ -5,27 +5,18 @@ import io.aplomb.doctor.check.Problem.Severity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A problem where it was found.
- *
- * @param values what the texts of the problem have in braces, by name
- */
+/** An occurrence of a problem, not yet localized. @param values the values of the placeholders in the problem's messages */
 public record Found(Problem problem, Severity severity, Map<String, String> values) {
-    /** Keeps a copy. */
     public Found {
         values = Map.copyOf(values);
     }
 
-    /**
-     * One as bad as its kind is.
-     *
-     * @param namesAndValues in turn
-     */
+    /** Creates an occurrence with the problem's default severity. @param namesAndValues alternating names and values */
     public static Found of(Problem problem, Object... namesAndValues) {
         return as(problem, problem.severity(), namesAndValues);
     }
 
-    /** One that is as bad as is said. */
+    /** Creates an occurrence with the given severity. */
     public static Found as(Problem problem, Severity severity, Object... namesAndValues) {
         Check.argument(namesAndValues.length % 2 == 0, "each name has a value");
         Map<String, String> values = new LinkedHashMap<>();

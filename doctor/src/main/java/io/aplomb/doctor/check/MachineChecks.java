@@ -12,30 +12,30 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** What a machine must have whatever it serves. */
+/** Checks that apply to every machine, whatever it serves. */
 public final class MachineChecks {
     private static final long MIB = 1L << 20;
 
-    /** The logs of some hours; below it databases and logs stop. */
+    /** A few hours of logs; below this, databases and logging are about to fail. */
     private static final long FULL_BYTES = 64 * MIB;
 
-    /** Time enough to do something about it. */
+    /** Leaves enough time to react. */
     private static final long LOW_BYTES = 1024 * MIB;
 
     private static final int LOW_PERCENT = 5;
 
-    /** The replicated store writes before it answers; a node that is slower delays all. */
+    /** The replicated store syncs before it replies, so a slower node delays all others. */
     private static final double SLOW_WRITE_MS = 50;
 
     private static final int LOW_MEMORY_PERCENT = 5;
 
-    /** Some pages that nobody needs are no harm. */
+    /** A few unused pages in swap are harmless. */
     private static final long SWAPPED_BYTES = 32 * MIB;
 
-    /** Agents, scripts and checks are processes, and threads count as such. */
+    /** Agents, scripts and checks are processes, and threads count against the limit too. */
     private static final long FEW_PROCESSES = 1024;
 
-    /** Which part of Aplomb does the same as another product. */
+    /** Maps other products' programs to the Aplomb component that does the same job. */
     private static final Map<String, Part> RIVALS =
             Map.of(
                     "keepalived", Part.VRRP,
@@ -43,12 +43,12 @@ public final class MachineChecks {
                     "pacemakerd", Part.DAEMON,
                     "heartbeat", Part.DAEMON);
 
-    /** Units that are named otherwise than their programs. */
+    /** The systemd units whose names differ from their programs'. */
     private static final Map<String, String> UNITS = Map.of("pacemakerd", "pacemaker");
 
     private MachineChecks() {}
 
-    /** Whether time is right, and stays so. */
+    /** Checks that the clock is synchronized. */
     public static List<Found> clock(Clock clock) {
         if (clock.synchronised()) {
             return List.of();
@@ -60,7 +60,7 @@ public final class MachineChecks {
                         clock.keepers().isEmpty() ? "-" : String.join(", ", clock.keepers())));
     }
 
-    /** Whether there is memory, and what must answer at once is in it. */
+    /** Checks that memory is available and that Aplomb's processes are not swapped out. */
     public static List<Found> memory(Memory memory, List<Program> programs) {
         List<Found> found = new ArrayList<>();
         if (memory.availableBytes() * 100 < memory.sizeBytes() * LOW_MEMORY_PERCENT) {
@@ -86,7 +86,7 @@ public final class MachineChecks {
         return found;
     }
 
-    /** Whether what must be written down can be, and quickly. */
+    /** Checks that the file systems are writable, have free space and are fast enough. */
     public static List<Found> disks(List<Disk> disks) {
         List<Found> found = new ArrayList<>();
         for (Disk disk : disks) {
@@ -122,7 +122,7 @@ public final class MachineChecks {
                 size(disk.sizeBytes()));
     }
 
-    /** Whether programs may start others. */
+    /** Checks that the process limits allow Aplomb to start child processes. */
     public static List<Found> processes(List<Program> programs) {
         return programs.stream()
                 .filter(each -> each.part().own() && each.processes() < FEW_PROCESSES)
@@ -137,7 +137,7 @@ public final class MachineChecks {
                 .toList();
     }
 
-    /** Whether others do, or will do, what Aplomb does here. */
+    /** Checks for competing products that run or start at boot, and for disabled security features. */
     public static List<Found> surroundings(Surroundings around, List<Program> programs) {
         List<Found> found = new ArrayList<>();
         Set<Part> parts = Set.copyOf(programs.stream().map(Program::part).toList());

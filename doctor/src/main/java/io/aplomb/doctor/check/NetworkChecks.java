@@ -25,36 +25,36 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Whether packets get where they should, and ports are there for who needs them. */
+/** Checks network settings, listening ports, the firewall and name resolution. */
 public final class NetworkChecks {
-    /** Names of the kernel's settings that matter here. */
+    /** The sysctl that allows binding to a non-local IPv4 address. */
     public static final String NONLOCAL_V4 = "net.ipv4.ip_nonlocal_bind";
 
-    /** The same for IPv6. */
+    /** The sysctl that allows binding to a non-local IPv6 address. */
     public static final String NONLOCAL_V6 = "net.ipv6.ip_nonlocal_bind";
 
-    /** How many connections may wait to be accepted. */
+    /** The sysctl that limits the length of accept queues. */
     public static final String ACCEPT_QUEUE = "net.core.somaxconn";
 
-    /** First and last port for connections that this machine begins. */
+    /** The sysctl for the ephemeral port range. */
     public static final String LOCAL_PORTS = "net.ipv4.ip_local_port_range";
 
-    /** How many connections wait at a usual listener before clients notice. */
+    /** The recommended accept queue length, and the kernel's default. */
     public static final long USUAL_QUEUE = 4096;
 
     private static final long USUAL_PORTS = 28_232;
 
-    /** Descriptors that a proxy has open without any client. */
+    /** File descriptors that a proxy needs without any clients. */
     private static final long SPARE_FILES = 100;
 
     private static final long SLOW_LOOKUP_MS = 1_000;
 
-    /** Where packets of IPVS with TUN come in. */
+    /** The interface that receives IPVS packets in TUN mode. */
     public static final String TUNNEL = "tunl0";
 
     private NetworkChecks() {}
 
-    /** Addresses that a load balancer wants while another machine may have them. */
+    /** Checks that the load balancer can bind addresses that another machine may currently hold. */
     public static List<Found> addresses(
             Configurations wanted, List<LocalAddress> local, Kernel kernel) {
         List<Found> found = new ArrayList<>();
@@ -79,10 +79,7 @@ public final class NetworkChecks {
         return found;
     }
 
-    /**
-     * The address of a listener that is not always here: a virtual one, or one that no interface
-     * has now. Null for others.
-     */
+    /** Returns the listener's address if it is not always local: a virtual IP, or an address that no interface has now. Returns null otherwise. */
     public static @Nullable IpAddress wandering(
             Bind bind, List<LocalAddress> local, Set<IpAddress> virtual) {
         return bind.endpoint() instanceof EndpointSpec.Inet(var address, var _)
@@ -96,7 +93,7 @@ public final class NetworkChecks {
                 : null;
     }
 
-    /** Settings of the kernel that packets of a balanced service depend on. */
+    /** Checks the ARP and reverse-path settings that IPVS direct routing and tunneling depend on. */
     public static List<Found> routing(List<LocalAddress> local, Kernel kernel) {
         List<Found> found = new ArrayList<>();
         for (LocalAddress hidden : local) {
@@ -126,14 +123,14 @@ public final class NetworkChecks {
         return found;
     }
 
-    /** The kernel takes the higher one (ip-sysctl, "conf/interface"). */
+    /** Returns the effective value, which is the higher of the two (ip-sysctl, "conf/interface"). */
     private static long effective(Kernel kernel, String interfaceName, String setting) {
         return Math.max(
                 kernel.number("net.ipv4.conf.all." + setting, 0),
                 kernel.number("net.ipv4.conf." + interfaceName + "." + setting, 0));
     }
 
-    /** Whether the machine can carry as many connections as the configuration promises. */
+    /** Checks that the machine can handle the configured number of connections. */
     public static List<Found> capacity(
             List<ProxyFile> proxies, List<Program> programs, Kernel kernel) {
         List<Found> found = new ArrayList<>();
@@ -190,12 +187,12 @@ public final class NetworkChecks {
         return found;
     }
 
-    /** Each connection has two ends in a proxy. */
+    /** Returns the number of file descriptors needed: two per proxied connection, plus a reserve. */
     public static long neededFiles(ProxyConfig config) {
         return 2L * config.global().maxConn() + SPARE_FILES;
     }
 
-    /** How many ports connections may begin at. */
+    /** Returns the size of the ephemeral port range. */
     public static long localPorts(Kernel kernel) {
         String[] ends = kernel.settings().getOrDefault(LOCAL_PORTS, "").strip().split("\\s+");
         return ends.length == 2 && ends[0].matches("\\d{1,5}") && ends[1].matches("\\d{1,5}")
@@ -203,7 +200,7 @@ public final class NetworkChecks {
                 : USUAL_PORTS;
     }
 
-    /** As many connections as one server may get; 0 where there is none. */
+    /** Returns the most connections that any one server may receive; 0 if there are no servers. */
     public static long connectionsPerServer(ProxyConfig config) {
         long most = 0;
         for (Proxy proxy : config.proxies()) {
@@ -218,7 +215,7 @@ public final class NetworkChecks {
         return most;
     }
 
-    /** Whether ports are free for who is configured to have them. */
+    /** Checks that the configured ports are neither taken by other programs nor bound twice. */
     public static List<Found> ports(
             List<ProxyFile> proxies, List<Listener> listeners, List<Program> programs) {
         List<Found> found = new ArrayList<>();
@@ -279,7 +276,7 @@ public final class NetworkChecks {
                 && new Listener(other, otherPort, 0, "").bars(address, port);
     }
 
-    /** Whether the packet filter lets others in. */
+    /** Checks that the firewall admits the required traffic. */
     public static List<Found> firewall(Firewall firewall, List<Opening> openings) {
         List<Found> found = new ArrayList<>();
         for (Opening opening : openings) {
@@ -302,7 +299,7 @@ public final class NetworkChecks {
         return found;
     }
 
-    /** What opens it, where it is not this program that does. */
+    /** Returns the command that opens the port, which depends on the firewall manager. */
     public static String command(Firewall firewall, Opening opening) {
         String port = opening.port() + "/" + opening.protocol();
         return switch (firewall.manager()) {
@@ -320,7 +317,7 @@ public final class NetworkChecks {
         };
     }
 
-    /** Whether names lead where they should. */
+    /** Checks that host names resolve, quickly and to usable addresses. */
     public static List<Found> names(String machine, List<Lookup> lookups, boolean inCluster) {
         List<Found> found = new ArrayList<>();
         Set<String> told = new HashSet<>();

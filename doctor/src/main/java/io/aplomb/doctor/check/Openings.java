@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What others must be able to reach a machine by, as its configurations have it. */
+/** Derives from a machine's configurations the ports on which it must be reachable. */
 public final class Openings {
     private Openings() {}
 
-    /** By protocol and port, each once. */
+    /** Returns the distinct required ports, sorted by protocol and port. */
     public static List<Opening> of(Configurations configurations, String machine) {
         List<Opening> all = new ArrayList<>();
         for (RouterFile file : configurations.routers()) {
@@ -45,7 +45,7 @@ public final class Openings {
         return once.values().stream().sorted().toList();
     }
 
-    /** Where a load balancer listens; none where its configuration is refused. */
+    /** Returns a load balancer's listeners; empty if its configuration is invalid. */
     static List<Bind> binds(ProxyFile file) {
         List<Bind> binds = new ArrayList<>();
         if (file.config() != null) {

@@ -9,12 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The way of a packet from another machine through the rules of a firewall. Rules may ask what is
- * not known of it: its sender, for instance. So the answer may be that it depends.
- */
+/** Traces an incoming packet through the firewall rules. Rules may test unknown attributes, such as the sender, so the result can be indeterminate. */
 public final class PacketPath {
-    /** Chains call each other without a loop; the kernel allows 16 levels (NFT_JUMP_STACK_SIZE). */
+    /** The kernel's limit on nested chains (NFT_JUMP_STACK_SIZE). */
     private static final int DEEPEST = 16;
 
     private static final String LOOPBACK = "lo";
@@ -23,7 +20,7 @@ public final class PacketPath {
     private final Firewall firewall;
     private final Opening packet;
 
-    /** Whether a rule that might have applied would have let it in. */
+    /** Whether a rule that might match would accept the packet. */
     private boolean perhaps;
 
     private PacketPath(Firewall firewall, Opening packet) {
@@ -31,16 +28,14 @@ public final class PacketPath {
         this.packet = packet;
     }
 
-    /** What came of it. */
+    /** The result of traversing a chain. */
     private enum End {
         ACCEPTED,
         DROPPED,
         UNDECIDED
     }
 
-    /**
-     * The chains that surely keep the first packet of a new connection out; none for an open way.
-     */
+    /** Returns the chains that certainly drop the first packet of a new connection; empty if none does. */
     public static List<Chain> barriers(Firewall firewall, Opening opening) {
         List<Chain> barriers = new ArrayList<>();
         for (Chain chain : firewall.chains()) {
@@ -93,7 +88,7 @@ public final class PacketPath {
                     }
                 }
                 case CONTINUE -> {
-                    // it counts or logs
+                    // The rule only counts or logs.
                 }
             }
         }
@@ -112,7 +107,7 @@ public final class PacketPath {
         return End.UNDECIDED;
     }
 
-    /** Empty where it depends. */
+    /** Returns whether all conditions hold; empty if that cannot be determined. */
     private Optional<Boolean> applies(List<Condition> conditions) {
         boolean sure = true;
         for (Condition condition : conditions) {
@@ -136,7 +131,8 @@ public final class PacketPath {
                                     && ranges.stream().anyMatch(this::isIn) != negated);
             case Condition.State(var names, var negated) ->
                     Optional.of(names.contains(NEW) != negated);
-            // from another machine, so by no loopback; by which network is not known
+            // The packet comes from another machine, so not through loopback; the actual interface
+            // is unknown.
             case Condition.Interface(var names, var negated) ->
                     names.equals(List.of(LOOPBACK)) ? Optional.of(negated) : Optional.empty();
             case Condition.Other() -> Optional.empty();

@@ -6,19 +6,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** What is well on each machine, but not on all together. */
+/** Checks for inconsistencies between machines. */
 public final class PlatformChecks {
-    /** Logs can hardly be read side by side, and answers of caches and cookies get stale. */
+    /** Beyond this skew, logs are hard to correlate, and caches and cookies expire at the wrong time. */
     private static final long CLOCK_MS = 1_000;
 
     private PlatformChecks() {}
 
-    /**
-     * Compares another machine with this one; what is found is the other one's.
-     *
-     * @param askedMs the clock here when it was asked
-     * @param receivedMs the clock here when its answer came
-     */
+    /** Compares another machine with this one. The problems are attributed to the other machine. @param askedMs the local time of the request @param receivedMs the local time of the response */
     public static List<Found> compare(Card here, Card other, long askedMs, long receivedMs) {
         List<Found> found = new ArrayList<>();
         long aheadMs = aheadMs(other, askedMs + other.tookMs(), receivedMs);
@@ -73,12 +68,12 @@ public final class PlatformChecks {
         return found;
     }
 
-    /** How far its clock is off at least: the way there and back takes time, too. */
+    /** Returns the smallest clock offset that is consistent with the round-trip time. */
     private static long aheadMs(Card other, long earliestMs, long latestMs) {
         return Math.max(0, other.atMs() - latestMs) + Math.min(0, other.atMs() - earliestMs);
     }
 
-    /** A machine's own name may lead to its loopback; that is told of there. */
+    /** Returns whether two lookups disagree. Loopback results are ignored, since the machine concerned reports them itself. */
     private static boolean differ(Lookup here, Lookup there) {
         return !here.addresses().isEmpty()
                 && !there.addresses().isEmpty()

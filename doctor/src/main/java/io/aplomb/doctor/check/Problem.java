@@ -2,12 +2,9 @@ package io.aplomb.doctor.check;
 
 import java.util.Locale;
 
-/**
- * All that the doctor can find. The name in small letters stands in docs/doctor.md and begins the
- * texts.
- */
+/** All problems that the doctor can detect. Each one's {@link #id} appears in docs/doctor.md and is the prefix of its message keys. */
 public enum Problem {
-    // the machine
+    // Machine
     CLOCK_UNSYNCHRONISED(Severity.WARNING),
     OPEN_FILES(Severity.ERROR),
     PROCESS_LIMIT(Severity.WARNING),
@@ -21,7 +18,7 @@ public enum Problem {
     RIVAL_RUNS(Severity.ERROR),
     RIVAL_STARTS(Severity.WARNING),
 
-    // the kernel and the network
+    // Kernel and network
     NONLOCAL_BIND(Severity.ERROR),
     ARP_ANSWERS(Severity.ERROR),
     REVERSE_PATH(Severity.WARNING),
@@ -34,7 +31,7 @@ public enum Problem {
     NAME_UNKNOWN(Severity.WARNING),
     RESOLVER_SLOW(Severity.WARNING),
 
-    // certificates
+    // Certificates
     CERTIFICATE_UNUSABLE(Severity.ERROR),
     CERTIFICATE_EXPIRED(Severity.ERROR),
     CERTIFICATE_EXPIRES(Severity.WARNING),
@@ -43,7 +40,7 @@ public enum Problem {
     CERTIFICATE_NAMES(Severity.WARNING),
     CERTIFICATE_UNREADABLE(Severity.WARNING),
 
-    // configurations
+    // Configurations
     CONFIGURATION(Severity.WARNING),
     NO_CHECKS(Severity.WARNING),
     ONE_SERVER(Severity.ADVICE),
@@ -52,11 +49,11 @@ public enum Problem {
     VRRP_PASSWORD(Severity.ADVICE),
     SHALLOW_SCRIPT(Severity.ADVICE),
 
-    // virtual routers on the wire
+    // VRRP traffic
     ROUTER_CLASH(Severity.ERROR),
     ADVERTS_REFUSED(Severity.ERROR),
 
-    // the cluster
+    // Cluster
     SPLIT_BRAIN(Severity.ERROR),
     TWO_NODES(Severity.ERROR),
     TWO_NODES_FENCED(Severity.ADVICE),
@@ -65,7 +62,7 @@ public enum Problem {
     UNWATCHED_RESOURCE(Severity.WARNING),
     MOVE_LEFT(Severity.ADVICE),
 
-    // machines compared
+    // Comparison of machines
     MACHINE_SILENT(Severity.ERROR),
     MACHINE_BUSY(Severity.ADVICE),
     CLOCK_DIFFERS(Severity.WARNING),
@@ -73,7 +70,7 @@ public enum Problem {
     VERSION_DIFFERS(Severity.WARNING),
     NAMES_DIFFER(Severity.WARNING),
 
-    /** Nothing that wants a change. */
+    /** No problem was found. */
     HEALTHY(Severity.FINE);
 
     private final Severity severity;
@@ -82,28 +79,28 @@ public enum Problem {
         this.severity = severity;
     }
 
-    /** How bad it is, unless what was found says otherwise. */
+    /** Returns the default severity. */
     public Severity severity() {
         return severity;
     }
 
-    /** Its name for people and programs, {@code disk-full}. */
+    /** Returns the public identifier, such as {@code disk-full}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** From bad to good. */
+    /** Severity levels, most severe first. */
     public enum Severity {
-        /** It takes the service down, now or with the next failure. */
+        /** Takes the service down, now or at the next failure. */
         ERROR,
-        /** It makes a failure likelier, or longer. */
+        /** Makes a failure more likely or longer. */
         WARNING,
-        /** It would be better otherwise. */
+        /** A recommended improvement. */
         ADVICE,
-        /** All is well. */
+        /** No problem. */
         FINE;
 
-        /** For programs. */
+        /** Returns the lower-case name used in JSON. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }

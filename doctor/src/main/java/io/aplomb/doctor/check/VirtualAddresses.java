@@ -9,11 +9,11 @@ import io.aplomb.vip.model.Instance;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Addresses that go from machine to machine: of virtual routers, and of the cluster. */
+/** Collects the virtual IPs of VRRP routers and of cluster resources. */
 public final class VirtualAddresses {
     private VirtualAddresses() {}
 
-    /** All that configurations name. */
+    /** Returns all virtual IPs in the configurations. */
     public static Set<IpAddress> of(Configurations wanted) {
         Set<IpAddress> all = new HashSet<>();
         for (RouterFile file : wanted.routers()) {

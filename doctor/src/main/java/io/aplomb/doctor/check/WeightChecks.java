@@ -14,14 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Whether a failure changes who has a virtual address. That depends on the other routers: on their
- * configurations where they were given, else on what they say of themselves.
- */
+/** Checks that VRRP tracking weights actually move a virtual IP on failure. The other routers' priorities come from their configurations, if given, and from their adverts. */
 public final class WeightChecks {
     private WeightChecks() {}
 
-    /** For each file, in their order. */
+    /** Returns the problems of all files, in file order. */
     public static List<Found> of(List<RouterFile> files, List<HeardAdvert> heard, boolean french) {
         List<Found> found = new ArrayList<>();
         for (RouterFile file : files) {
@@ -37,7 +34,7 @@ public final class WeightChecks {
         return found;
     }
 
-    /** In every pair one is not the highest: that is a mistake only where he is meant to be. */
+    /** Returns whether to report the advice. One router of every pair has the lower priority, which is an error only if it is configured as MASTER. */
     private static boolean matters(VrrpConfig config, Advice advice) {
         return advice.topic() != Advice.Topic.NEVER_PREFERRED
                 || config.instance(advice.router())
@@ -64,7 +61,7 @@ public final class WeightChecks {
                 french ? advice.french() : advice.english());
     }
 
-    /** By the number of the virtual router. */
+    /** Returns the peers' priority ranges by VRID. */
     private static Map<Integer, PeerPriorities> peers(
             RouterFile own, List<RouterFile> files, List<HeardAdvert> heard) {
         Map<Integer, PeerPriorities> peers = new HashMap<>();

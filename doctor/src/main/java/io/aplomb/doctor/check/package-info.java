@@ -1,4 +1,4 @@
-/** From facts to findings. Pure. */
+/** Pure functions that derive problems from facts. */
 @NullMarked
 package io.aplomb.doctor.check;
 

@@ -2,17 +2,9 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * What machines are compared by.
- *
- * @param atMs its clock when it answered, in milliseconds since 1970
- * @param tookMs how long it had examined itself by then
- * @param zone its time zone
- * @param names of the cluster's nodes as they are resolved there
- */
+/** The attributes by which machines are compared. @param atMs the machine's clock when it responded, in epoch milliseconds @param tookMs the duration of its examination up to then @param zone its time zone @param names the cluster's node names, as resolved on that machine */
 public record Card(
         String machine, String version, long atMs, long tookMs, String zone, List<Lookup> names) {
-    /** Keeps a copy. */
     public Card {
         names = List.copyOf(names);
     }

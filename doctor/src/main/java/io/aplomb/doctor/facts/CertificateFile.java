@@ -2,17 +2,7 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * A certificate that a proxy shows to clients.
- *
- * @param trouble why it cannot be used at all; empty where it can
- * @param untilMs when it ends, in milliseconds since 1970
- * @param names that it is for; empty where it has none that browsers look at
- * @param chainEnds whether what is sent with it leads to an authority, or it is its own
- * @param keyFits whether the private key belongs to it
- * @param user that the proxy becomes after its start; empty where it stays who it is
- * @param userReads whether that user may read the file: a reload does
- */
+/** A certificate that a proxy presents to clients. @param trouble why it is unusable; empty if it is usable @param untilMs its expiry time, in epoch milliseconds @param names the names it covers; empty if it has none that browsers use @param chainEnds whether its chain leads to a certificate authority, or it is self-signed @param keyFits whether the private key matches @param user the user that the proxy switches to after startup; empty if it does not switch @param userReads whether that user can read the file, as a reload requires */
 public record CertificateFile(
         String file,
         String trouble,
@@ -22,7 +12,6 @@ public record CertificateFile(
         boolean keyFits,
         String user,
         boolean userReads) {
-    /** Keeps a copy. */
     public CertificateFile {
         names = List.copyOf(names);
     }

@@ -2,14 +2,8 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * The clock of a machine.
- *
- * @param synchronised whether the kernel was told lately how much it is off (adjtimex(2))
- * @param keepers programs that run and keep it right, {@code chronyd}
- */
+/** The synchronization state of a machine's clock. @param synchronised whether the kernel considers the clock synchronized (adjtimex(2)) @param keepers the running time daemons, such as {@code chronyd} */
 public record Clock(boolean synchronised, List<String> keepers) {
-    /** Keeps a copy. */
     public Clock {
         keepers = List.copyOf(keepers);
     }

@@ -3,22 +3,17 @@ package io.aplomb.doctor.facts;
 import io.aplomb.cluster.controller.Member;
 import java.util.List;
 
-/**
- * What a machine is to do.
- *
- * @param members of the cluster that it belongs to; none where it belongs to none
- */
+/** All configurations of a machine. @param members the members of its cluster; empty if it is not in one */
 public record Configurations(
         List<ProxyFile> proxies,
         List<RouterFile> routers,
         List<ClusterFile> clusters,
         List<Member> members) {
 
-    /** Nothing. */
+    /** No configurations. */
     public static final Configurations NONE =
             new Configurations(List.of(), List.of(), List.of(), List.of());
 
-    /** Keeps copies. */
     public Configurations {
         proxies = List.copyOf(proxies);
         routers = List.copyOf(routers);

@@ -1,10 +1,4 @@
 package io.aplomb.doctor.facts;
 
-/**
- * A file system that something needs.
- *
- * @param path of the folder that is needed
- * @param writeMs how long a small write takes to be on the disk, the median of some; -1 where it
- *     was not tried
- */
+/** The file system of a directory that Aplomb needs. @param path the directory @param writeMs the median time for a small synchronous write; -1 if not measured */
 public record Disk(String path, long sizeBytes, long freeBytes, boolean readOnly, double writeMs) {}

@@ -3,59 +3,37 @@ package io.aplomb.doctor.facts;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * What the packet filter does with packets for this machine, as far as it can be told from its
- * rules.
- *
- * @param manager who writes them: {@code nftables}, {@code firewalld}, {@code ufw}; empty for
- *     nobody known
- * @param chains all, those that see packets for this machine among them
- */
+/** The packet filter's rules, as far as they can be interpreted. @param manager the tool that manages them: {@code nftables}, {@code firewalld} or {@code ufw}; empty if unknown @param chains all chains, including the input chains */
 public record Firewall(String manager, List<Chain> chains) {
 
-    /** No rules, or none that this user may see. */
+    /** No rules, or none visible to this user. */
     public static final Firewall OPEN = new Firewall("", List.of());
 
-    /** Keeps a copy. */
     public Firewall {
         chains = List.copyOf(chains);
     }
 
-    /**
-     * A list of rules.
-     *
-     * @param table with its family, as nft(8) names it: {@code inet filter}
-     * @param input whether packets for this machine come here by themselves
-     * @param policy what becomes of a packet that no rule decides about
-     */
+    /** A chain of rules. @param table the table with its family, as in nft(8): {@code inet filter} @param input whether the chain is attached to the input hook @param policy the verdict if no rule decides */
     public record Chain(
             String table, String name, boolean input, Verdict policy, List<Rule> rules) {
-        /** Keeps a copy. */
         public Chain {
             rules = List.copyOf(rules);
         }
     }
 
-    /**
-     * A rule: where all conditions hold the verdict counts.
-     *
-     * @param target the chain of a jump; empty for other verdicts
-     * @param handle by which the kernel knows it
-     * @param comment that who made it has left
-     */
+    /** A rule, whose verdict applies if all its conditions hold. @param target the chain to jump to; empty for other verdicts @param handle the kernel's handle for the rule @param comment the rule's comment */
     public record Rule(
             List<Condition> conditions,
             Verdict verdict,
             String target,
             long handle,
             String comment) {
-        /** Keeps a copy. */
         public Rule {
             conditions = List.copyOf(conditions);
         }
     }
 
-    /** The same without the rules that match. */
+    /** Returns a copy without the matching rules. */
     public Firewall without(Predicate<Rule> some) {
         return new Firewall(
                 manager,
@@ -73,59 +51,51 @@ public record Firewall(String manager, List<Chain> chains) {
                         .toList());
     }
 
-    /** What becomes of a packet. */
+    /** The action of a rule. */
     public enum Verdict {
         ACCEPT,
         DROP,
         JUMP,
         GOTO,
         RETURN,
-        /** The next rule has it. */
+        /** Evaluation continues with the next rule. */
         CONTINUE
     }
 
-    /** What a rule asks of a packet. */
+    /** A match condition of a rule. */
     public sealed interface Condition {
-        /** The protocol above IP, by its name. */
+        /** Matches the transport protocol by name. */
         record Protocol(List<String> names, boolean negated) implements Condition {
-            /** Keeps a copy. */
             public Protocol {
                 names = List.copyOf(names);
             }
         }
 
-        /**
-         * The port that it is for.
-         *
-         * @param protocol that has the ports; empty for any that has some
-         */
+        /** Matches the destination port. @param protocol the required protocol; empty for any protocol with ports */
         record Port(String protocol, List<Range> ranges, boolean negated) implements Condition {
-            /** Keeps a copy. */
             public Port {
                 ranges = List.copyOf(ranges);
             }
         }
 
-        /** Whether it begins a connection, or belongs to one. */
+        /** Matches the connection tracking state. */
         record State(List<String> names, boolean negated) implements Condition {
-            /** Keeps a copy. */
             public State {
                 names = List.copyOf(names);
             }
         }
 
-        /** Where it came in. */
+        /** Matches the input interface. */
         record Interface(List<String> names, boolean negated) implements Condition {
-            /** Keeps a copy. */
             public Interface {
                 names = List.copyOf(names);
             }
         }
 
-        /** Something else: true of some packets, perhaps. */
+        /** An uninterpreted condition, which may or may not match. */
         record Other() implements Condition {}
     }
 
-    /** Ports, both ends included. */
+    /** An inclusive port range. */
     public record Range(int first, int last) {}
 }

@@ -2,12 +2,7 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * An advert of another virtual router's Master.
- *
- * @param interfaceName where it was heard
- * @param trouble why the instance here that has its number throws it away; empty where it counts
- */
+/** A VRRP advert received from another master. @param interfaceName the receiving interface @param trouble why the local instance with this VRID discards it; empty if it is accepted */
 public record HeardAdvert(
         String interfaceName,
         String source,
@@ -15,7 +10,6 @@ public record HeardAdvert(
         int priority,
         List<String> addresses,
         String trouble) {
-    /** Keeps a copy. */
     public HeardAdvert {
         addresses = List.copyOf(addresses);
     }

@@ -3,16 +3,10 @@ package io.aplomb.doctor.facts;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A port of this machine that is taken for TCP.
- *
- * @param address null for all addresses
- * @param pid 0 where this user may not know it
- * @param program its name; empty where this user may not know it
- */
+/** A listening TCP socket on this machine. @param address null for the wildcard address @param pid 0 if not visible to this user @param program the process name; empty if not visible to this user */
 public record Listener(@Nullable IpAddress address, int port, int pid, String program) {
 
-    /** Whether somebody who wants this address and port cannot have them. */
+    /** Returns whether this socket prevents binding the given address and port. */
     public boolean bars(@Nullable IpAddress wanted, int wantedPort) {
         return port == wantedPort && (address == null || wanted == null || address.equals(wanted));
     }

@@ -2,10 +2,10 @@ package io.aplomb.doctor.facts;
 
 import io.aplomb.base.net.IpAddress;
 
-/** An address that an interface of this machine has, with the length of its network's prefix. */
+/** An address of a local interface, with its prefix length. */
 public record LocalAddress(String interfaceName, IpAddress address, int prefixBits) {
 
-    /** Whether another one is in its network. */
+    /** Returns whether the other address is in the same subnet. */
     public boolean reaches(IpAddress other) {
         return address.v6() == other.v6()
                 && address.masked(prefixBits).equals(other.masked(prefixBits));

@@ -2,14 +2,8 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * What a name leads to on a machine.
- *
- * @param addresses none where nobody knows it
- * @param tookMs how long the answer took
- */
+/** The result of resolving a host name on a machine. @param addresses empty if the name is unknown @param tookMs the duration of the lookup */
 public record Lookup(String name, List<String> addresses, long tookMs) {
-    /** Keeps a copy. */
     public Lookup {
         addresses = List.copyOf(addresses);
     }

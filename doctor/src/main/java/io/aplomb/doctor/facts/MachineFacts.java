@@ -2,11 +2,7 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * All that is known of a machine at a moment.
- *
- * @param card what it is compared with others by
- */
+/** Immutable snapshot of everything gathered about a machine. @param card the attributes for comparison with other machines */
 public record MachineFacts(
         Card card,
         Clock clock,
@@ -23,7 +19,6 @@ public record MachineFacts(
         Firewall firewall,
         Configurations configurations) {
 
-    /** Keeps copies. */
     public MachineFacts {
         disks = List.copyOf(disks);
         programs = List.copyOf(programs);

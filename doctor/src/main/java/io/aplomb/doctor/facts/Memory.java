@@ -1,8 +1,4 @@
 package io.aplomb.doctor.facts;
 
-/**
- * Memory of a machine.
- *
- * @param availableBytes that programs may have without swapping
- */
+/** The memory of a machine. @param availableBytes memory available without swapping */
 public record Memory(long sizeBytes, long availableBytes) {}

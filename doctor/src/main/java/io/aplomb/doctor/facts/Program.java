@@ -2,17 +2,7 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * A process that has to do with availability.
- *
- * @param name of its file, {@code haproxy}
- * @param part what it is of Aplomb
- * @param files configurations that it was started with, absolute
- * @param openFiles how many it may have open; {@link Long#MAX_VALUE} for no limit
- * @param processes how many its user may have; {@link Long#MAX_VALUE} for no limit
- * @param swappedBytes of its memory that are on a disk
- * @param unit of systemd that it belongs to, {@code haproxy.service}; empty for none
- */
+/** A running process that is relevant to availability. @param name the executable's name, such as {@code haproxy} @param part the Aplomb component that it runs @param files the absolute paths of the configurations it was started with @param openFiles its open file limit; {@link Long#MAX_VALUE} if unlimited @param processes its user's process limit; {@link Long#MAX_VALUE} if unlimited @param swappedBytes the amount of its memory that is swapped out @param unit its systemd unit, such as {@code haproxy.service}; empty if there is none */
 public record Program(
         int pid,
         String name,
@@ -23,12 +13,11 @@ public record Program(
         long swappedBytes,
         String unit) {
 
-    /** Keeps a copy. */
     public Program {
         files = List.copyOf(files);
     }
 
-    /** Parts of Aplomb, and what is none. */
+    /** The Aplomb component that a process runs, if any. */
     public enum Part {
         PROXY,
         VRRP,
@@ -37,7 +26,7 @@ public record Program(
         /** Another product. */
         FOREIGN;
 
-        /** Whether it is Aplomb's. */
+        /** Returns whether the process belongs to Aplomb. */
         public boolean own() {
             return this != FOREIGN;
         }

@@ -5,13 +5,8 @@ import io.aplomb.vip.model.VrrpConfig;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A configuration of virtual routers.
- *
- * @param config null where it is refused
- */
+/** A parsed VRRP configuration. @param config null if it is invalid */
 public record RouterFile(String file, @Nullable VrrpConfig config, List<Diagnostic> diagnostics) {
-    /** Keeps a copy. */
     public RouterFile {
         diagnostics = List.copyOf(diagnostics);
     }

@@ -2,14 +2,8 @@ package io.aplomb.doctor.facts;
 
 import java.util.List;
 
-/**
- * What else is on a machine.
- *
- * @param startAtBoot units of other products that systemd starts, {@code haproxy}
- * @param protectionsOff what was switched off for good: {@code SELinux}, {@code firewalld}
- */
+/** Other software on a machine that affects Aplomb. @param startAtBoot other products' enabled systemd units, such as {@code haproxy} @param protectionsOff permanently disabled security features: {@code SELinux}, {@code firewalld} */
 public record Surroundings(List<String> startAtBoot, List<String> protectionsOff) {
-    /** Keeps copies. */
     public Surroundings {
         startAtBoot = List.copyOf(startAtBoot);
         protectionsOff = List.copyOf(protectionsOff);

@@ -1,4 +1,4 @@
-/** What the doctor looks at: records, without a judgement. Pure. */
+/** Immutable records of the facts that the doctor examines, without any evaluation. */
 @NullMarked
 package io.aplomb.doctor.facts;
 

@@ -7,20 +7,16 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Asks programs of the machine. */
+/** Runs external programs and captures their output. */
 final class CommandOutput {
     private static final int LIMIT_SECONDS = 10;
 
-    /** Servers' programs are there, which ordinary users often do not have on their path. */
+    /** Administrative programs are often not on an ordinary user's PATH. */
     private static final String SYSTEM_FOLDERS = ":/usr/local/sbin:/usr/sbin:/sbin";
 
     private CommandOutput() {}
 
-    /**
-     * What a program prints; empty where it is not installed.
-     *
-     * @throws IOException where it refuses or takes too long, with what it says
-     */
+    /** Returns a program's standard output; empty if it is not installed. @throws IOException with its error output, if it fails or times out */
     static Optional<String> of(String program, String... words) throws IOException {
         Optional<Path> file = find(program);
         if (file.isEmpty()) {
@@ -32,7 +28,7 @@ final class CommandOutput {
         Path output = Files.createTempFile("aplomb-doctor", ".out");
         Path complaint = Files.createTempFile("aplomb-doctor", ".err");
         try {
-            // by a file: a program that hangs would hold who reads from a pipe
+            // Use files, because reading from the pipe of a hung program would block.
             Process process =
                     new ProcessBuilder(command)
                             .redirectOutput(output.toFile())

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads configurations as the programs do that serve them. */
+/** Reads configurations with the same parsers as the programs that use them. */
 public final class ConfigurationReader {
     static final Path HAPROXY = Path.of("/etc/haproxy/haproxy.cfg");
     static final Path KEEPALIVED = Path.of("/etc/keepalived/keepalived.conf");
@@ -59,24 +59,18 @@ public final class ConfigurationReader {
         this.here = here;
     }
 
-    /**
-     * With the files of this machine.
-     *
-     * @param host its name
-     * @param here whether what is read is to serve on this machine, so that its programs, users and
-     *     interfaces matter
-     */
+    /** Returns a reader for this machine's file system. @param host the machine's name @param here whether the configurations are meant for this machine, so that its programs, users and interfaces are checked */
     public static ConfigurationReader ofMachine(String host, boolean here) {
         return new ConfigurationReader(
                 host, new DiskFiles(Path.of("").toAbsolutePath()), new KeepalivedDisk(), here);
     }
 
-    /** With other files than this machine's. */
+    /** Returns a reader for another file system. */
     static ConfigurationReader of(String host, FileResolver files, KeepalivedFiles texts) {
         return new ConfigurationReader(host, files, texts, false);
     }
 
-    /** A file that is no configuration that is known here; the message is for the user. */
+    /** Signals a file of an unknown configuration type. The message is shown to the user. */
     public static final class UnknownFileException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -85,7 +79,7 @@ public final class ConfigurationReader {
         }
     }
 
-    /** What programs that run were started with; where none runs, what is at the usual places. */
+    /** Reads the configurations of the running programs or, if none is running, those at the default locations. */
     Configurations inForce(List<Program> programs) {
         List<ProxyFile> proxies = new ArrayList<>();
         List<RouterFile> routers = new ArrayList<>();
@@ -98,11 +92,7 @@ public final class ConfigurationReader {
         return new Configurations(proxies, routers, List.of(), List.of());
     }
 
-    /**
-     * Refuses configurations of which something is missing.
-     *
-     * @throws IOException what, each with its place
-     */
+    /** Verifies that all configurations could be read completely. @throws IOException listing each error with its position */
     static void requireAll(Configurations read) throws IOException {
         for (Path usual : List.of(HAPROXY, KEEPALIVED)) {
             if (!Files.notExists(usual) && !Files.isReadable(usual)) {
@@ -118,7 +108,8 @@ public final class ConfigurationReader {
                 .forEach(file -> missing.addAll(file.diagnostics()));
         if (missing.hasErrors()) {
             throw new IOException(
-                    "what a configuration needs is not known before it can be read:%n%s"
+                    ("cannot determine the required settings, because a configuration has"
+ + " errors:%n%s")
                             .formatted(missing.render().strip()));
         }
     }
@@ -136,11 +127,7 @@ public final class ConfigurationReader {
         return named;
     }
 
-    /**
-     * Files that somebody names, whatever they are of.
-     *
-     * @throws UnknownFileException for one that is of none of the known kinds
-     */
+    /** Reads the given files, detecting the type of each. @throws UnknownFileException if a file is of no known type */
     public Configurations read(List<Path> paths, OffsetDateTime now)
             throws IOException, UnknownFileException {
         List<ProxyFile> proxies = new ArrayList<>();
@@ -161,9 +148,9 @@ public final class ConfigurationReader {
                 proxies.add(proxy(List.of(name), Map.of()));
             } else {
                 throw new UnknownFileException(
-                        ("%s: this is no configuration that is known here: haproxy.cfg,"
-                                        + " keepalived.conf, a cluster's XML (aplomb cluster cib)"
-                                        + " or a script of pcs commands")
+                        ("%s: unknown type of configuration; expected haproxy.cfg,"
+ + " keepalived.conf, a cluster's XML (aplomb cluster cib) or a script"
+ + " of pcs commands")
                                 .formatted(name));
             }
         }
@@ -176,7 +163,7 @@ public final class ConfigurationReader {
         return new ClusterFile(name, voters(root), root, diagnostics);
     }
 
-    /** Nodes that are members; guests and remote ones have no voice. */
+    /** Returns the member nodes; guest and remote nodes do not vote. */
     static List<String> voters(Element base) {
         return base.childOrEmpty("configuration").childOrEmpty("nodes").children("node").stream()
                 .filter(node -> node.attribute("type", "member").equals("member"))
@@ -184,11 +171,7 @@ public final class ConfigurationReader {
                 .toList();
     }
 
-    /**
-     * A load balancer's.
-     *
-     * @param variables that the configuration may use, besides those of this process
-     */
+    /** Reads a load balancer configuration. @param variables variables available to it in addition to this process's environment */
     private ProxyFile proxy(List<String> names, Map<String, String> variables) {
         List<ConfigSource> sources = new ArrayList<>();
         Map<String, String> environment = new HashMap<>(System.getenv());
@@ -210,7 +193,7 @@ public final class ConfigurationReader {
         return new ProxyFile(names, result.config(), result.diagnostics());
     }
 
-    /** As it was named, where it was. */
+    /** Returns a file's name as the user gave it, if it was given explicitly. */
     private static String shown(Path file, List<String> names) {
         return names.stream()
                 .filter(name -> Path.of(name).toAbsolutePath().equals(file.toAbsolutePath()))

@@ -38,36 +38,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Asks this machine for all its facts. Takes as long as adverts need to come, some seconds. */
+/** Collects the facts about this machine. This takes several seconds, because it waits for VRRP adverts. */
 public final class FactGatherer {
     private static final Path LOGS = Path.of("/var/log");
 
-    /** Slower virtual routers than this are not heard; nobody waits that long. */
+    /** The longest wait for adverts; routers with longer intervals may be missed. */
     private static final long LONGEST_ADVERT_NS = 3_000_000_000L;
 
     private final String machine;
     private final String version;
     private final Path state;
 
-    /**
-     * Asks for nothing yet.
-     *
-     * @param machine its name in the cluster
-     * @param version of this program
-     * @param state directory of the cluster's daemon
-     */
+    /** @param machine the machine's name in the cluster @param version the Aplomb version @param state the state directory of the cluster daemon */
     public FactGatherer(String machine, String version, Path state) {
         this.machine = machine;
         this.version = version;
         this.state = state;
     }
 
-    /** Something that may be hidden from this user. */
+    /** A query that may fail for lack of permission. */
     private interface Question<T> {
         T answer() throws IOException;
     }
 
-    /** What the doctor may not see he does not examine. */
+    /** Runs a query, or returns the fallback if it fails; what cannot be read is not examined. */
     private static <T> T seen(Question<T> question, T otherwise) {
         try {
             return question.answer();
@@ -76,11 +70,7 @@ public final class FactGatherer {
         }
     }
 
-    /**
-     * Looks at everything that this user may see.
-     *
-     * @param base of the cluster that runs here; empty for none
-     */
+    /** Collects all facts visible to this user. @param base the CIB of the local cluster; empty if there is none */
     public MachineFacts gather(Optional<Element> base) {
         long startNs = System.nanoTime();
         List<Program> programs = seen(ProgramTable::read, List.of());
@@ -106,13 +96,7 @@ public final class FactGatherer {
                 configurations);
     }
 
-    /**
-     * What the operating system is to be like follows from these: all of it is there, and nothing
-     * that takes time, as adverts, names, certificates and disks.
-     *
-     * @throws IOException what cannot be read and why, for a person: what is not known would be
-     *     taken for what nobody wants
-     */
+    /** Collects the facts from which the operating system settings are derived. Omits the slow ones: adverts, name lookups, certificates and disks. @throws IOException if anything cannot be read, since an unknown requirement would be mistaken for an absent one */
     public MachineFacts gatherForChanges(Optional<Element> base) throws IOException {
         if (Files.isDirectory(state) && !Files.isReadable(state)) {
             throw new IOException("cannot read " + state + " as this user");
@@ -122,8 +106,8 @@ public final class FactGatherer {
         List<Member> members = members();
         if (base.isEmpty() && !members.isEmpty()) {
             throw new IOException(
-                    "this machine belongs to a cluster, and its daemon does not tell of it:"
-                            + " 'aplomb cluster status' says why");
+                    "this machine belongs to a cluster, but its daemon does not respond:"
+ + " see 'aplomb cluster status'");
         }
         Configurations configurations = configurations(programs, members, base);
         ConfigurationReader.requireAll(configurations);
@@ -176,7 +160,7 @@ public final class FactGatherer {
             try {
                 disks.add(LocalFacts.disk(folder, folder.equals(state)));
             } catch (IOException hidden) {
-                // nothing can be said of it
+                // Skip a file system that cannot be examined.
             }
         }
         return disks;
@@ -258,14 +242,14 @@ public final class FactGatherer {
                     AdvertEar.listen(config, Duration.ofNanos(advertTimeNs(config)))
                             .forEach(each -> heard.add(advert(each)));
                 } catch (IOException refused) {
-                    // without the rights to hear
+                    // This user may not capture adverts.
                 }
             }
         }
         return heard;
     }
 
-    /** As long as the slowest takes to say something, and half as long again. */
+    /** Returns how long to listen: 1.5 times the longest advert interval, up to the maximum. */
     private static long advertTimeNs(VrrpConfig config) {
         long slowestNs =
                 config.instances().stream().mapToLong(Instance::advertIntervalNs).max().orElse(0);

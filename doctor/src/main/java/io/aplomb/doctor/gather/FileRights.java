@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whether another user may read a file, by the usual rights alone. */
+/** Determines from the permission bits alone whether another user can read a file. */
 final class FileRights {
     private static final int READ = 4;
     private static final int ENTER = 1;
@@ -14,7 +14,7 @@ final class FileRights {
 
     private FileRights() {}
 
-    /** The file, and the folders above it. */
+    /** Checks the file and all its parent directories. */
     static boolean reads(Accounts.User user, Path file) throws IOException {
         if (user.id() == 0) {
             return true;

@@ -18,12 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads what {@code nft -j list ruleset} prints (libnftables-json(5)). What is not understood
- * becomes a condition of which nothing is known. Pure.
- */
+/** Parser for the output of {@code nft -j list ruleset} (libnftables-json(5)). Unsupported expressions become unknown conditions. */
 final class FirewallReader {
-    /** Those that see IPv4; a chain for IPv6 alone says nothing of it. */
+    /** The families that see IPv4 packets; IPv6-only chains are irrelevant. */
     private static final Set<String> FAMILIES = Set.of("ip", "inet");
 
     private static final int HIGHEST_PORT = 65_535;
@@ -36,7 +33,7 @@ final class FirewallReader {
                     "jump", Verdict.JUMP,
                     "goto", Verdict.GOTO);
 
-    /** Protocols that nft names by number where the machine has no /etc/protocols. */
+    /** nft prints these protocols as numbers if /etc/protocols is missing. */
     private static final Map<String, String> NUMBERS =
             Map.of("6", "tcp", "17", "udp", "112", "vrrp");
 
@@ -45,7 +42,7 @@ final class FirewallReader {
 
     private FirewallReader() {}
 
-    /** All chains; none where the text is no list of rules. */
+    /** Returns all chains; empty if the text is not a ruleset. */
     static List<Chain> read(String text) {
         try {
             return new FirewallReader().chains(JsonParser.parseString(text).getAsJsonObject());
@@ -98,7 +95,7 @@ final class FirewallReader {
         return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
     }
 
-    /** One, or one for each entry of a map of verdicts. */
+    /** Converts a rule. A verdict map yields one rule per entry. */
     private List<Rule> rules(JsonObject rule) {
         String table = text(rule, "family") + " " + text(rule, "table");
         List<Condition> conditions = new ArrayList<>();
@@ -116,7 +113,7 @@ final class FirewallReader {
                     return map(rule, body.getAsJsonObject(), conditions);
                 }
                 case "counter", "log", "comment", "mangle", "notrack" -> {
-                    // they ask for nothing
+                    // These statements impose no condition.
                 }
                 default -> conditions.add(new Condition.Other());
             }
@@ -192,7 +189,7 @@ final class FirewallReader {
         };
     }
 
-    /** What a rule looks at, in a word; empty for what is not known here. */
+    /** Returns the packet attribute that an expression tests; empty if it is not supported. */
     private static String asked(@Nullable JsonElement left) {
         if (left == null || !left.isJsonObject()) {
             return "";
@@ -222,7 +219,7 @@ final class FirewallReader {
         };
     }
 
-    /** Of a value, a list or a named set; empty for what else there may be. */
+    /** Returns the elements of a value, list or named set; empty if there is no operand. */
     private Optional<List<JsonElement>> values(@Nullable JsonElement right, String table) {
         if (right == null) {
             return Optional.empty();

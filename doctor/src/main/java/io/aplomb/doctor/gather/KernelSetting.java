@@ -12,16 +12,12 @@ public final class KernelSetting {
 
     private KernelSetting() {}
 
-    /**
-     * The value, its words with one blank between them.
-     *
-     * @throws IOException where this kernel has it not
-     */
+    /** Returns the value with its whitespace normalized to single spaces. @throws IOException if the kernel lacks the setting */
     public static String read(Path file) throws IOException {
         byte[] value = new byte[LONGEST_BYTES];
         try (InputStream in = new FileInputStream(file.toFile())) {
-            // One read: the kernel answers a second one with the end, and Files.readString begins
-            // with a single octet where a file has no size.
+            // Read exactly once: the kernel returns end of file for a second read, and
+            // Files.readString starts with a single byte if a file reports no size.
             int length = in.read(value);
             return new String(value, 0, Math.max(0, length), StandardCharsets.ISO_8859_1)
                     .strip()

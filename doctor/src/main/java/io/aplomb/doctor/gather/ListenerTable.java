@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Who listens for TCP on this machine (proc_pid_net(5)). */
+/** Lists the listening TCP sockets of this machine (proc_pid_net(5)). */
 final class ListenerTable {
     private static final Path PROC = Path.of("/proc");
     private static final String LISTENING = "0A";
@@ -29,7 +29,7 @@ final class ListenerTable {
 
     private ListenerTable() {}
 
-    /** A socket that listens, before it is known whose it is. */
+    /** A listening socket whose owner has not been determined yet. */
     record Socket(@Nullable IpAddress address, int port, String inode) {}
 
     static List<Listener> read() {
@@ -38,7 +38,7 @@ final class ListenerTable {
             try {
                 sockets.addAll(parse(Files.readString(PROC.resolve("net").resolve(file))));
             } catch (IOException absent) {
-                // a kernel without IPv6
+                // The kernel has no IPv6.
             }
         }
         Map<String, Integer> owners = owners();
@@ -55,7 +55,7 @@ final class ListenerTable {
         return listeners;
     }
 
-    /** The lines of {@code /proc/net/tcp}. */
+    /** Parses the content of {@code /proc/net/tcp}. */
     static List<Socket> parse(String table) {
         return table.lines()
                 .skip(1)
@@ -73,7 +73,7 @@ final class ListenerTable {
         return new Socket(all ? null : address, port, fields[INODE]);
     }
 
-    /** Words of 32 bits in the order of this machine. */
+    /** Parses an address written as 32-bit integers in native byte order. */
     private static IpAddress address(String hex) {
         byte[] octets = HexFormat.of().parseHex(hex);
         ByteBuffer words = ByteBuffer.wrap(octets).order(ByteOrder.nativeOrder());
@@ -86,7 +86,7 @@ final class ListenerTable {
         return mapped == null ? address : mapped;
     }
 
-    /** Processes by the inodes of their sockets; those of others only root may know. */
+    /** Maps socket inodes to PIDs. Only root can see other users' processes. */
     private static Map<String, Integer> owners() {
         Map<String, Integer> owners = new HashMap<>();
         try {
@@ -97,7 +97,7 @@ final class ListenerTable {
                         inode(descriptor).ifPresent(inode -> owners.putIfAbsent(inode, pid));
                     }
                 } catch (IOException | DirectoryIteratorException hidden) {
-                    // another user's, or gone
+                    // The process belongs to another user, or has exited.
                 }
             }
         } catch (IOException hidden) {

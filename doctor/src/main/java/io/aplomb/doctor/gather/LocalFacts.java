@@ -33,14 +33,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Single facts of this machine, each by one question. */
+/** Readers for individual facts about this machine. */
 final class LocalFacts {
     private static final Path SETTINGS = Path.of("/proc/sys");
     private static final Path UNITS = Path.of("/etc/systemd/system");
     private static final Path SELINUX = Path.of("/etc/selinux/config");
     private static final long KIB = 1024;
 
-    /** /proc names processes by 15 letters at most. */
+    /** Time daemons. /proc truncates process names to 15 characters. */
     private static final Set<String> KEEPERS =
             Set.of("chronyd", "ntpd", "systemd-timesyn", "openntpd", "ptp4l", "phc2sys");
 
@@ -64,13 +64,13 @@ final class LocalFacts {
     private static final List<String> INTERFACE_SETTINGS =
             List.of("rp_filter", "arp_ignore", "arp_announce");
 
-    /** The median of some: a single one may meet somebody else's. */
+    /** The median of several writes is used, because a single one may be delayed by other I/O. */
     private static final int WRITES = 7;
 
     private static final int WRITE_BYTES = 4096;
     private static final double NS_PER_MS = 1e6;
 
-    /** Java takes it for a failure that there is none; real ones have other words. */
+    /** The JDK throws an exception with this message if there are no addresses, which is not an error here. */
     private static final String NO_ADDRESSES = "No network interfaces configured";
 
     private LocalFacts() {}
@@ -87,7 +87,7 @@ final class LocalFacts {
             return new Clock(
                     KernelClock.isSynchronised(), new TreeSet<>(keepers).stream().toList());
         } catch (SystemCallException refused) {
-            // some containers may not ask; then it is the host's clock and the host's care
+            // Some containers deny this call; the host is then responsible for the clock.
             return new Clock(true, keepers);
         } catch (IOException hidden) {
             return new Clock(true, keepers);
@@ -106,13 +106,13 @@ final class LocalFacts {
             try {
                 settings.put(name, KernelSetting.read(setting(name)));
             } catch (IOException absent) {
-                // this kernel has it not
+                // This kernel lacks the setting.
             }
         }
         return new Kernel(settings);
     }
 
-    /** Interfaces may have dots in their names, which sysctl(8) writes as slashes. */
+    /** Returns the file of a sysctl. Interface names may contain dots, which must not become path separators. */
     private static Path setting(String name) {
         String[] parts = name.split("\\.");
         boolean ofInterface = name.startsWith("net.ipv4.conf.") && parts.length > 5;
@@ -167,16 +167,12 @@ final class LocalFacts {
                 addresses.add(IpAddress.ofBytes(address.getAddress()).toString());
             }
         } catch (UnknownHostException unknown) {
-            // without addresses
+            // Report the name without addresses.
         }
         return new Lookup(name, addresses, (long) ((System.nanoTime() - startNs) / NS_PER_MS));
     }
 
-    /**
-     * The disk of a folder, or of the nearest one above that is there.
-     *
-     * @param writes whether to try how long a write takes
-     */
+    /** Examines the file system of a directory, or of its nearest existing ancestor. @param writes whether to measure the write latency */
     static Disk disk(Path folder, boolean writes) throws IOException {
         Path place = folder;
         while (!Files.isDirectory(place) && place.getParent() != null) {
@@ -226,7 +222,7 @@ final class LocalFacts {
         return new Surroundings(List.copyOf(units), protectionsOff());
     }
 
-    /** A unit of the distribution may start Aplomb, through a link of the old name. */
+    /** Returns whether a unit starts Aplomb, which a distribution's unit can do through a link with the old name. */
     private static boolean isOurs(Path unit) throws IOException {
         for (String line : Files.readAllLines(unit)) {
             if (line.startsWith("ExecStart=")) {

@@ -17,10 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What cluster a script of pcs commands would make, without making it. Agents that are not
- * installed here are taken as they are named. Pure.
- */
+/** Computes the cluster configuration that a script of pcs commands would produce, without side effects. Agents that are not installed are accepted as named. */
 final class PcsScript {
     private static final String ERROR = "Error: ";
     private static final String SUM = "Error: Errors have occurred";
@@ -88,7 +85,7 @@ final class PcsScript {
                     setup.hosts().forEach(host -> join(host.name()));
             case RuntimeRequest.ChangeAndWait change -> base = change.cib();
             default -> {
-                // it is about a moment of the running cluster
+                // Other requests affect only the running cluster, not its configuration.
             }
         }
     }

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Processes that have to do with availability, Aplomb's and others'. */
+/** Lists the running processes of Aplomb and of competing products. */
 final class ProgramTable {
     private static final Path PROC = Path.of("/proc");
     private static final Set<String> FOREIGN =
             Set.of("haproxy", "keepalived", "corosync", "pacemakerd", "heartbeat");
 
-    /** The launcher names itself to the Java machine by it. */
+    /** The launcher passes this property to the JVM, which identifies Aplomb's processes. */
     private static final String MARK = "-Daplomb.program=";
 
     private static final Pattern SERVICE =
@@ -39,20 +39,12 @@ final class ProgramTable {
         return programs;
     }
 
-    /**
-     * A program of this machine; empty for all else.
-     *
-     * <p>Whether it is here is asked last: of a process that has ended meanwhile nothing is known,
-     * neither its network nor where its files are.
-     */
+    /** Returns the process if it is relevant and runs on this machine. <p>Locality is checked last, so that a process that exits during the examination, and whose files can no longer be resolved, is omitted. */
     static Optional<Program> local(RunningProcess process) {
         return program(process).filter(each -> isHere(each.pid()));
     }
 
-    /**
-     * Who is in another network is on another machine: in a container, or in a lab. A file of the
-     * network tells them apart, which everybody may see; {@code ns/net} of others only root may.
-     */
+    /** Returns whether a process shares this network namespace; others belong to a container or lab. Compares the inode of {@code net/dev}, which every user can read, whereas only root can read other users' {@code ns/net}. */
     private static boolean isHere(int pid) {
         try {
             return network(Integer.toString(pid)).equals(network("self"));
@@ -99,7 +91,7 @@ final class ProgramTable {
                 unit(text(pid, "cgroup")));
     }
 
-    /** The files behind {@code -f}, as the process finds them. */
+    /** Returns the files given with {@code -f}, resolved against the process's working directory. */
     private static List<String> files(int pid, Part part, List<String> words) {
         Path directory = directory(pid);
         List<String> files = new ArrayList<>();
@@ -138,7 +130,7 @@ final class ProgramTable {
         }
     }
 
-    /** The soft one of a line of {@code /proc/PID/limits}. */
+    /** Returns a soft limit from {@code /proc/PID/limits}. */
     static long limit(String limits, String name) {
         return limits.lines()
                 .filter(line -> line.startsWith(name))
@@ -159,7 +151,7 @@ final class ProgramTable {
                 .orElse(0);
     }
 
-    /** The service whose control group a process is in. */
+    /** Returns the systemd service named in a process's control groups. */
     static String unit(String groups) {
         Matcher service = SERVICE.matcher(groups);
         return service.find() ? service.group(1) : "";

@@ -15,15 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The cluster that runs on this machine. */
+/** Queries the cluster daemon on this machine. */
 public final class RunningCluster {
     private RunningCluster() {}
 
-    /**
-     * Its information base; empty where none runs or answers.
-     *
-     * @param environment says which daemon
-     */
+    /** Returns the CIB; empty if no daemon runs or responds. @param environment locates the daemon */
     public static Optional<Element> base(Map<String, String> environment) {
         if (!Files.exists(StateDirectory.of(environment).socket())) {
             return Optional.empty();

@@ -5,15 +5,11 @@ import io.aplomb.doctor.facts.Firewall.Chain;
 import java.io.IOException;
 import java.util.List;
 
-/** The packet filter as it is now. */
+/** Reads the active packet filter rules. */
 public final class RunningFirewall {
     private RunningFirewall() {}
 
-    /**
-     * Without rules where nft(8) is not installed.
-     *
-     * @throws IOException where this user may not see them
-     */
+    /** Returns the rules; there are none if nft(8) is not installed. @throws IOException if this user may not read them */
     public static Firewall read() throws IOException {
         List<Chain> chains =
                 CommandOutput.of("nft", "-j", "list", "ruleset")

@@ -1,4 +1,4 @@
-/** Asks this machine for its facts. What cannot be asked is left out, never guessed. */
+/** Collects facts about this machine. Facts that cannot be read are omitted, never guessed. */
 @NullMarked
 package io.aplomb.doctor.gather;
 

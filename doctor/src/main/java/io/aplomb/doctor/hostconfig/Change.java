@@ -5,12 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One step from the state that is to the one that is wanted.
- *
- * @param before its text; null where it is not there
- * @param after the text that it gets; null where it is to be no more
- */
+/** The change of one item from its current to its desired content. @param before the current content; null if the item does not exist @param after the new content; null to remove the item */
 record Change(Item item, @Nullable String before, @Nullable String after) {
 
     private static final String NOTHING = "/dev/null";
@@ -19,7 +14,7 @@ record Change(Item item, @Nullable String before, @Nullable String after) {
         return Objects.equals(before, after);
     }
 
-    /** As diff(1) would show it. */
+    /** Returns the change in diff(1) format. */
     String diff() {
         return TextDifference.of(
                 text(before),
@@ -32,7 +27,7 @@ record Change(Item item, @Nullable String before, @Nullable String after) {
         return text == null ? "" : text;
     }
 
-    /** All of them, one after the other. */
+    /** Returns the concatenated diffs of several changes. */
     static String diff(List<Change> changes) {
         StringBuilder text = new StringBuilder();
         changes.forEach(change -> text.append(change.diff()));

@@ -19,12 +19,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The operating system of this machine, for the command line and for other machines. One thing at a
- * time, from any thread.
- */
+/** Configures this machine's operating system, for the command line and for other machines. Thread-safe; operations are serialized. */
 public final class HouseSystem {
-    /** The name of the service by which other machines ask this one. */
+    /** The name of the RPC service that other machines call. */
     public static final String SERVICE = "system";
 
     static final String DIFF = "diff";
@@ -42,34 +39,23 @@ public final class HouseSystem {
     private final Items items;
     private final SystemChanges changes;
 
-    /**
-     * For the machine of an environment.
-     *
-     * @param machine its name in the cluster
-     * @param version of this program
-     */
+    /** @param machine this machine's name in the cluster @param version the Aplomb version */
     public HouseSystem(Map<String, String> environment, String machine, String version) {
         Path state = StateDirectory.of(environment).path();
         this.environment = Map.copyOf(environment);
         this.machine = machine;
         this.version = version;
         this.items = new MachineItems(Path.of("/"));
-        // beside the cluster's state, which is forgotten with the cluster
+        // Outside the cluster's state directory, which is deleted with the cluster.
         this.changes = new SystemChanges(items, new UndoFolder(state.resolveSibling("system")));
     }
 
-    /** What another machine asks this one. */
+    /** Returns the RPC request for a verb. */
     static List<String> question(String verb, boolean french) {
         return List.of(SERVICE, verb, french ? FRENCH : ENGLISH);
     }
 
-    /**
-     * Does what a command or another machine wants.
-     *
-     * @param words {@code diff}, {@code apply} or {@code undo}, then {@code en} or {@code fr}
-     * @return for a person; of {@code diff} nothing where nothing is to be done
-     * @throws IOException why not, for a person
-     */
+    /** Handles a request from the command line or another machine. @param words {@code diff}, {@code apply} or {@code undo}, then {@code en} or {@code fr} @return the text to show; for {@code diff}, empty if nothing needs to change @throws IOException with a message for the operator */
     public synchronized String answer(List<String> words) throws IOException {
         boolean french = words.contains(FRENCH);
         return switch (words.isEmpty() ? "" : words.getFirst()) {
@@ -80,12 +66,7 @@ public final class HouseSystem {
         };
     }
 
-    /**
-     * Does what {@code apply} does, if somebody agrees to just that.
-     *
-     * @param agrees is shown the difference; is not asked where nothing is to be changed
-     * @throws IOException why it cannot be done, for a person
-     */
+    /** Applies exactly the changes that the operator confirms. @param agrees receives the diff; not called if there is nothing to change @throws IOException with a message for the operator */
     synchronized void offer(Predicate<String> agrees) throws IOException {
         List<Change> plan = changes.plan(wanted().texts());
         if (!plan.isEmpty() && agrees.test(Change.diff(plan))) {
@@ -114,10 +95,7 @@ public final class HouseSystem {
         }
     }
 
-    /**
-     * How the cluster calls this machine; empty where it is in none, or somebody has named it for
-     * Aplomb alone.
-     */
+    /** Returns this machine's cluster node name; empty if it is not in a cluster, or its name is overridden for Aplomb only. */
     private String nodeName() throws IOException {
         return environment.getOrDefault(EventJournal.NODE, "").isEmpty()
                 ? ClusterIdentity.load(StateDirectory.of(environment).path())
@@ -177,13 +155,13 @@ public final class HouseSystem {
                                         .append('\n'));
         if (!undone.get().refused().isEmpty()) {
             throw new IOException(
-                    "%snot all could be taken back; then say it again:%n%s"
+                    "%snot everything could be undone; fix this and run undo again:%n%s"
                             .formatted(text, String.join("\n", undone.get().refused())));
         }
         return text.append(Saying.UNDONE.in(french)).append('\n').toString();
     }
 
-    /** What this program leaves to a person. */
+    /** Returns the steps that the operator must perform manually. */
     private static String byHand(WantedSystem.Result wanted, boolean french) {
         StringBuilder text = new StringBuilder();
         wanted.byHand()

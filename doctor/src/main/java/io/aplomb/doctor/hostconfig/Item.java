@@ -2,28 +2,23 @@ package io.aplomb.doctor.hostconfig;
 
 import io.aplomb.base.Check;
 
-/**
- * Something of an operating system that has one text at a time, or is not there.
- *
- * @param name of that kind: a path, {@code net.ipv4.ip_nonlocal_bind}, a user; one of a kind has
- *     none
- */
+/** An operating system object whose state is represented as text, or which is absent. @param name its name within its kind: a path, a sysctl such as {@code net.ipv4.ip_nonlocal_bind}, or a user; empty for singletons */
 record Item(Kind kind, String name) {
     Item {
-        Check.argument(!name.contains("\n"), "a name is a line");
+        Check.argument(!name.contains("\n"), "a name must be a single line");
     }
 
-    /** Kinds of it. */
+    /** The kinds of item. */
     enum Kind {
         /** A text file. */
         FILE,
-        /** A setting of the running kernel. */
+        /** A sysctl of the running kernel. */
         SETTING,
-        /** The openings that this program has made in the running packet filter, a line each. */
+        /** The accept rules that Aplomb has added to the running packet filter, one per line. */
         OPENINGS,
-        /** How many files a running process may have open, by its number. */
+        /** The open file limit of a running process, named by PID. */
         OPEN_FILES,
-        /** A user for programs; its text is the name again. */
+        /** A system user; its content is its name. */
         ACCOUNT
     }
 
@@ -47,7 +42,7 @@ record Item(Kind kind, String name) {
         return new Item(Kind.ACCOUNT, name);
     }
 
-    /** For people, as the name of a file in a diff. */
+    /** Returns the name to show in a diff header. */
     String label() {
         return switch (kind) {
             case FILE -> name;

@@ -3,17 +3,12 @@ package io.aplomb.doctor.hostconfig;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Where items have their texts. */
+/** Reads and writes the content of operating system items. */
 interface Items {
 
-    /** The text that an item has now; null where it is not there. */
+    /** Returns an item's current content; null if it does not exist. */
     @Nullable String read(Item item) throws IOException;
 
-    /**
-     * Gives it a text, persistent or at once as its kind is; doing it twice does no harm.
-     *
-     * @param text null to take it away
-     * @throws IOException why not, for a person; then it has the text that it had
-     */
+    /** Sets an item's content, persistently or at runtime depending on its kind. Idempotent. @param text null to remove the item @throws IOException with a message for the operator; the item is then unchanged */
     void write(Item item, @Nullable String text) throws IOException;
 }

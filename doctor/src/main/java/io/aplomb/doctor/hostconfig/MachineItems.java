@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Those of this machine. */
+/** The operating system items of this machine. */
 final class MachineItems implements Items {
     private static final int PATIENCE_S = 30;
     private static final Path SYSTEMD = Path.of("/run/systemd/system");
@@ -34,11 +34,7 @@ final class MachineItems implements Items {
 
     private final Path root;
 
-    /**
-     * Under another folder than the root only for files and settings.
-     *
-     * @param root {@code /}
-     */
+    /** @param root normally {@code /}; another directory works only for files and sysctls */
     MachineItems(Path root) {
         this.root = root;
     }
@@ -118,7 +114,7 @@ final class MachineItems implements Items {
         }
     }
 
-    /** The old content or the new, after a loss of power too; rights and owner stay. */
+    /** Replaces a file atomically and durably, keeping its mode and owner. */
     private static void file(Path file, @Nullable String text) throws IOException {
         if (text == null) {
             boolean _ = Files.deleteIfExists(file);
@@ -150,7 +146,7 @@ final class MachineItems implements Items {
                             StandardCopyOption.ATOMIC_MOVE,
                             StandardCopyOption.REPLACE_EXISTING);
         } catch (FileSystemException mounted) {
-            // containers have /etc/hosts as a mount of its own, which cannot be replaced
+            // In containers, /etc/hosts is a mount point and cannot be replaced.
             Files.delete(fresh);
             write(real, octets);
         }
@@ -198,7 +194,7 @@ final class MachineItems implements Items {
         return new OpeningLine(chain.table() + " " + chain.name(), way).text();
     }
 
-    /** In one transaction of the kernel's. */
+    /** Updates Aplomb's firewall rules in one nftables transaction. */
     private static void openings(String wanted) throws IOException {
         Set<String> missing = new TreeSet<>(wanted.lines().toList());
         StringBuilder orders = new StringBuilder();

@@ -3,7 +3,7 @@ package io.aplomb.doctor.hostconfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines of this program in a file of somebody else's, between two lines that say so. Pure. */
+/** Maintains a block of Aplomb's lines, between two marker lines, in a file that belongs to something else. */
 final class MarkedBlock {
     private static final String BEGIN =
             "# begin of what 'aplomb system apply' has written; 'aplomb system undo' takes it back";
@@ -11,9 +11,7 @@ final class MarkedBlock {
 
     private MarkedBlock() {}
 
-    /**
-     * The text without the block; all of it where somebody has taken away the block's last line.
-     */
+    /** Returns the text without the block. The text is unchanged if the end marker is missing. */
     static String without(String text) {
         List<String> lines = new ArrayList<>(text.lines().toList());
         int begin = lines.indexOf(BEGIN);
@@ -25,12 +23,12 @@ final class MarkedBlock {
         return joined(lines, text);
     }
 
-    /** The block in front of all else; none where there are no lines. */
+    /** Returns the text with the block at the start, or without a block if there are no lines. */
     static String first(String text, List<String> lines) {
         return lines.isEmpty() ? without(text) : block(lines) + without(text);
     }
 
-    /** The block behind all else; none where there are no lines. */
+    /** Returns the text with the block at the end, or without a block if there are no lines. */
     static String last(String text, List<String> lines) {
         String rest = without(text);
         if (lines.isEmpty()) {
@@ -43,7 +41,7 @@ final class MarkedBlock {
         return BEGIN + "\n" + String.join("\n", lines) + "\n" + END + "\n";
     }
 
-    /** Byte for byte what it was, a missing line end at the end too. */
+    /** Joins lines, preserving whether the original ended with a line terminator. */
     private static String joined(List<String> lines, String original) {
         String text = String.join("\n", lines);
         return text.isEmpty() || !original.endsWith("\n") ? text : text + "\n";

@@ -6,12 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/**
- * An opening in a chain of the packet filter: {@code inet filter input tcp 80}.
- *
- * @param chain with family and table
- * @param way protocol and port
- */
+/** An accept rule in a packet filter chain, written as {@code inet filter input tcp 80}. @param chain the family, table and chain @param way the protocol and port */
 record OpeningLine(String chain, String way) {
     private static final int CHAIN_WORDS = 3;
 
@@ -28,7 +23,7 @@ record OpeningLine(String chain, String way) {
         return chain + " " + way;
     }
 
-    /** As nft(8) takes it. */
+    /** Returns the nft(8) command that inserts the rule. */
     String command() {
         String[] words = way.split(" ");
         String match =
@@ -39,10 +34,7 @@ record OpeningLine(String chain, String way) {
                 .formatted(chain, match, WantedSystem.MARK, way);
     }
 
-    /**
-     * A file for the start of the machine. What it is about may not be there then; without the
-     * lines that make it, all rules of the machine would be refused.
-     */
+    /** Returns an nft script for boot time. It first creates the tables and chains, because a missing one would make nft reject the machine's whole ruleset. */
     static String script(Collection<String> lines) {
         Set<String> orders = new LinkedHashSet<>();
         for (String line : lines) {

@@ -1,16 +1,16 @@
 package io.aplomb.doctor.hostconfig;
 
-/** What is said to a person about his system, in both languages. */
+/** The messages of {@code aplomb system}, in English and French. */
 enum Saying {
     NOTHING_TO_CHANGE("Nothing to change.", "Rien à changer."),
     DONE(
-            "Done, for now and for the next start. To take it back: aplomb system undo",
+            "Applied, now and for the next boot. To undo: aplomb system undo",
             "Fait, pour maintenant et pour le prochain démarrage. Pour revenir en arrière :"
                     + " aplomb system undo"),
-    NOTHING_TO_UNDO("There is nothing to take back.", "Il n'y a rien à annuler."),
-    UNDONE("Taken back.", "Annulé."),
+    NOTHING_TO_UNDO("There is nothing to undo.", "Il n'y a rien à annuler."),
+    UNDONE("Undone.", "Annulé."),
     KEPT(
-            "Left as it is, for somebody has changed it since: ",
+            "Left as it is, because it has been changed since: ",
             "Laissé tel quel, car quelqu'un l'a changé depuis : "),
     BY_HAND("# by hand: ", "# à la main : "),
     ADDRESS(

@@ -9,10 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts an operating system into a wanted state, and back. What is interrupted, by a loss of power
- * too, is finished by doing it again, or taken back.
- */
+/** Applies changes to the operating system and undoes them. An interrupted run, even after a power failure, can be completed by repeating it, or undone. */
 final class SystemChanges {
     private final Items items;
     private final UndoFolder undo;
@@ -22,16 +19,10 @@ final class SystemChanges {
         this.undo = undo;
     }
 
-    /**
-     * What became of taking back.
-     *
-     * @param changes that were made
-     * @param kept items that somebody has changed since; they stay as they are
-     * @param refused why others could not be taken back; that may be tried again
-     */
+    /** The result of an undo. @param changes the changes made @param kept items left alone because they have been modified since @param refused the errors of items that could not be restored; the undo can be retried */
     record Undone(List<Change> changes, List<Item> kept, List<String> refused) {}
 
-    /** What is to be done; empty where all is as wanted. */
+    /** Returns the necessary changes; empty if everything is as desired. */
     List<Change> plan(Map<Item, @Nullable String> wanted) throws IOException {
         List<Change> changes = new ArrayList<>();
         for (Map.Entry<Item, @Nullable String> each : wanted.entrySet()) {
@@ -43,12 +34,7 @@ final class SystemChanges {
         return changes;
     }
 
-    /**
-     * Does it. Where something is refused, all is taken back that was done.
-     *
-     * @param at the time, for people
-     * @throws IOException why not, for a person
-     */
+    /** Applies the changes. If one fails, all are rolled back. @param at the timestamp to record @throws IOException with a message for the operator */
     void apply(List<Change> changes, String at) throws IOException {
         Entry entry = undo.begin(changes, at);
         try {
@@ -75,7 +61,7 @@ final class SystemChanges {
         }
     }
 
-    /** Takes the last application back; empty where there is none. */
+    /** Undoes the last run; empty if there is none. */
     Optional<Undone> undo() throws IOException {
         Optional<Entry> last = undo.last();
         if (last.isEmpty()) {

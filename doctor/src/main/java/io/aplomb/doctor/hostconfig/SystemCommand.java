@@ -17,9 +17,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb system diff|apply|undo [--on MACHINE]... [--all]}. */
+/** The command {@code aplomb system diff|apply|undo [--on MACHINE]... [--all]}. */
 public final class SystemCommand {
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "system";
 
     private static final String ON = "--on";
@@ -36,13 +36,7 @@ public final class SystemCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * Where it asks and prints.
-     *
-     * @param self this machine's name in the cluster
-     * @param french the language
-     * @param in where a person answers
-     */
+    /** @param self this machine's name in the cluster @param french whether to print French messages @param in the source of confirmations */
     public SystemCommand(
             HouseSystem system,
             String self,
@@ -70,14 +64,15 @@ public final class SystemCommand {
         }
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "What availability needs of the operating system: kernel settings, limits,"
-                                + " names, openings in the firewall, users. 'diff' shows what is to be"
-                                + " changed, 'apply' does it, 'undo' takes the last application back.");
+                        "Configures the operating system for high availability: kernel"
+ + " settings, limits, host names, firewall rules and users. 'diff'"
+ + " shows the changes, 'apply' makes them, 'undo' reverts the last"
+ + " apply.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -99,7 +94,7 @@ public final class SystemCommand {
         return command;
     }
 
-    /** Does it; the exit code is 1 where a machine refuses or does not answer. */
+    /** Runs the command. Returns 1 if a machine fails or does not respond. */
     public int run(ParseResult command) {
         Verb verb = command.matchedPositionalValue(0, Verb.DIFF);
         List<String> machines = new ArrayList<>(command.matchedOptionValue(ON, List.<String>of()));
@@ -121,13 +116,7 @@ public final class SystemCommand {
         return code;
     }
 
-    /**
-     * Shows what {@code aplomb system apply} would change on this machine, and does it if the
-     * person agrees. All is said at the standard error: the standard output may be for a program.
-     *
-     * @param agreed whether he has done so already
-     * @return false where the machine refuses
-     */
+    /** Shows what {@code aplomb system apply} would change on this machine, and applies it if the operator confirms. Prints to standard error, since standard output may be parsed by a program. @param agreed whether the operator has already confirmed @return false if the changes could not be applied */
     public boolean offer(boolean agreed) {
         try {
             system.offer(diff -> agrees(diff, agreed));
@@ -152,7 +141,7 @@ public final class SystemCommand {
                 return true;
             }
         } catch (IOException nobody) {
-            // as good as a no
+            // Treat an error as a no.
         }
         err.println(Saying.LEFT.in(french));
         return false;

@@ -16,12 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * What was before each application, so that it can be taken back: a file for each, written before
- * the first change. Of one that was interrupted the next one is a part.
- */
+/** Undo records for {@code aplomb system apply}: one file per run, written before the first change. An interrupted run is merged with the next one. */
 final class UndoFolder {
-    /** As many applications can be taken back; older ones are forgotten. */
+    /** The number of runs that can be undone; older records are deleted. */
     private static final int KEPT = 20;
 
     private static final String ENDING = ".json";
@@ -34,11 +31,7 @@ final class UndoFolder {
         this.folder = folder;
     }
 
-    /**
-     * One application.
-     *
-     * @param done whether it came to its end
-     */
+    /** The record of one run. @param done whether the run completed */
     record Entry(int number, boolean done, String at, List<Change> changes) {
         Entry {
             changes = List.copyOf(changes);
@@ -53,7 +46,7 @@ final class UndoFolder {
         }
     }
 
-    /** Notes what is about to be done. */
+    /** Records the changes that are about to be made. */
     Entry begin(List<Change> changes, String at) throws IOException {
         Optional<Entry> last = last();
         Entry entry =
@@ -71,7 +64,7 @@ final class UndoFolder {
         return entry;
     }
 
-    /** What was before the first one, and what is after the second one. */
+    /** Merges two runs, keeping each item's content from before the first and after the second. */
     private static List<Change> joined(List<Change> first, List<Change> second) {
         Map<Item, Change> all = new LinkedHashMap<>();
         first.forEach(change -> all.put(change.item(), change));
@@ -94,7 +87,7 @@ final class UndoFolder {
         SecretFile.delete(file(entry.number()));
     }
 
-    /** The last one that was not taken back. */
+    /** Returns the latest run that has not been undone. */
     Optional<Entry> last() throws IOException {
         if (!Files.isDirectory(folder)) {
             return Optional.empty();

@@ -33,12 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the operating system of a machine is to be like, as far as availability needs it. Pure.
- *
- * <p>Whatever was put in force by this program before does not count as being there already: the
- * same configurations want the same, however often they are asked.
- */
+/** Computes the operating system settings that a machine needs for high availability. Has no side effects. <p>Settings that Aplomb applied earlier are not treated as pre-existing, so the same configurations always give the same result. */
 final class WantedSystem {
     static final String KERNEL = "/etc/sysctl.d/60-aplomb.conf";
     static final String HOSTS = "/etc/hosts";
@@ -46,20 +41,20 @@ final class WantedSystem {
     static final String HOST_NAME = "kernel.hostname";
     static final String OPENINGS = "/etc/nftables.d/60-aplomb.nft";
 
-    /** For a proxy that somebody starts at a terminal. */
+    /** Applies to a proxy that is started from a login session. */
     private static final String LOGIN_LIMITS = "/etc/security/limits.d/60-aplomb.conf";
 
-    /** What loads the rules at boot: of Debian and its like, of Red Hat and its like. */
+    /** The files that load nftables rules at boot on Debian and Red Hat systems. */
     static final List<String> RULES = List.of("/etc/nftables.conf", "/etc/sysconfig/nftables.conf");
 
-    /** Behind the comment of each rule that is this program's. */
+    /** The comment prefix that marks Aplomb's firewall rules. */
     static final String MARK = "aplomb ";
 
     private static final String HEAD =
             "# Written by 'aplomb system apply'; 'aplomb system undo' takes it back.\n";
     private static final String INCLUDE = "include \"/etc/nftables.d/*.nft\"";
 
-    /** Above what services usually listen at. */
+    /** An ephemeral port range above the ports that services usually listen on. */
     private static final String MANY_PORTS = "10240 65535";
 
     private final MachineFacts facts;
@@ -69,18 +64,12 @@ final class WantedSystem {
     private final Map<Item, @Nullable String> wanted = new LinkedHashMap<>();
     private final List<String> byHand = new ArrayList<>();
 
-    /** Settings of the kernel, each with its reason. */
+    /** The desired sysctls, each with its reason. */
     private final Map<String, Setting> settings = new TreeMap<>();
 
     private record Setting(String value, String reason) {}
 
-    /**
-     * What is to be, and what a person must do himself.
-     *
-     * @param texts null for what is not to be there
-     * @param byHand commands for who looks after the packet filter instead
-     * @param missingAddresses by which the cluster knows this machine, and no interface has them
-     */
+    /** The desired state, and the steps left to the operator. @param texts the content of each item; null if it must not exist @param byHand commands for a firewall that another tool manages @param missingAddresses this machine's cluster addresses that no interface has */
     record Result(
             Map<Item, @Nullable String> texts,
             List<String> byHand,
@@ -94,11 +83,7 @@ final class WantedSystem {
         this.present = present;
     }
 
-    /**
-     * Decides.
-     *
-     * @param present the text that an item has now; null where it is not there
-     */
+    /** Computes the desired state. @param present returns an item's current content, or null if it does not exist */
     static Result of(MachineFacts facts, Wishes wishes, Function<Item, @Nullable String> present) {
         WantedSystem system = new WantedSystem(facts, wishes, present);
         system.kernel();
@@ -119,10 +104,11 @@ final class WantedSystem {
         addresses();
         capacity();
         routing();
-        // what this kernel has not it does not need; a wish is refused with a word about it
+        // Drop derived settings that this kernel lacks. Explicit overrides are kept, and fail with
+        // an error.
         settings.keySet().removeIf(name -> present.apply(Item.setting(name)) == null);
         wishes.settings()
-                .forEach((name, value) -> set(name, value.replaceAll("\\s+", " "), "wished"));
+                .forEach((name, value) -> set(name, value.replaceAll("\\s+", " "), "requested in system.conf"));
         StringBuilder text = new StringBuilder(HEAD);
         settings.forEach(
                 (name, setting) ->
@@ -136,7 +122,7 @@ final class WantedSystem {
         settings.put(name, new Setting(value, reason));
     }
 
-    /** Where the kernel has something lower, or has the higher one from this program. */
+    /** Sets a sysctl if its value is too low, or if Aplomb set it earlier. */
     private void raise(String name, long value, String reason) {
         if (facts.kernel().number(name, value) < value || isOwn(name)) {
             set(name, Long.toString(value), reason);
@@ -230,7 +216,7 @@ final class WantedSystem {
                         });
     }
 
-    /** For the process that runs, and for its next start. */
+    /** Raises the open file limit for the running process and for its next start. */
     private void limits() {
         for (Program program : facts.programs()) {
             for (ProxyFile configuration : configurations.proxies()) {
@@ -262,7 +248,7 @@ final class WantedSystem {
         }
     }
 
-    /** Now and at the next start. */
+    /** Sets the host name now and for the next boot. */
     private void hostName() {
         for (Item item : List.of(Item.setting(HOST_NAME), Item.file(HOST_NAME_FILE))) {
             String now = present.apply(item);
@@ -273,7 +259,7 @@ final class WantedSystem {
         }
     }
 
-    /** Some machines have their domain in their name. */
+    /** Returns whether the text is the name, with or without a domain. */
     private static boolean isName(String text, String name) {
         return text.equals(name) || text.startsWith(name + ".");
     }
@@ -291,7 +277,7 @@ final class WantedSystem {
                 .toList();
     }
 
-    /** On top, for the first line with a name counts, and installers write 127.0.1.1. */
+    /** Puts the cluster members at the top of /etc/hosts, because the first match wins and installers add 127.0.1.1. */
     private void hosts() {
         String rest = MarkedBlock.without(text(HOSTS));
         List<String> lines = new ArrayList<>();
@@ -307,7 +293,7 @@ final class WantedSystem {
         }
     }
 
-    /** Where a name leads by a file of hosts; empty for nowhere. */
+    /** Returns the address to which a hosts file maps a name; empty if there is none. */
     static String first(String hosts, String name) {
         for (String line : hosts.lines().toList()) {
             List<String> words = Arrays.asList(line.replaceFirst("#.*", "").strip().split("\\s+"));
@@ -350,7 +336,7 @@ final class WantedSystem {
         }
     }
 
-    /** Who is named in a configuration, or wished, and is nobody here. */
+    /** Requires the users named in the configurations and overrides. */
     private void accounts() {
         Set<String> users = new TreeSet<>(wishes.users());
         for (ProxyFile file : configurations.proxies()) {

@@ -16,7 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a person wants of the operating system that no configuration says. A line each:
+ * Operating system settings that the operator requests in addition to those derived from the
+ * configurations, one per line:
  *
  * <pre>
  * hostname lb1
@@ -26,8 +27,8 @@ import java.util.regex.Pattern;
  * user checks
  * </pre>
  *
- * @param hostName of the machine; empty for whatever it has
- * @param hosts names by address, as lines of /etc/hosts
+ * @param hostName the machine's name; empty to keep the current one
+ * @param hosts lines for /etc/hosts
  */
 record Wishes(
         String hostName,
@@ -44,7 +45,7 @@ record Wishes(
     private static final Pattern HOST = Pattern.compile("(\\S+)((\\s+[\\w.-]+)+)");
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,31}");
 
-    /** As hostname(7) has it: labels between dots, 64 letters at most. */
+    /** Dot-separated labels of at most 64 characters in total, as in hostname(7). */
     private static final Pattern HOST_NAME =
             Pattern.compile(
                     "(?=.{1,64}$)[a-zA-Z0-9]+(-+[a-zA-Z0-9]+)*([.][a-zA-Z0-9]+(-+[a-zA-Z0-9]+)*)*");
@@ -58,12 +59,12 @@ record Wishes(
         users = Set.copyOf(users);
     }
 
-    /** The same, with a name for the machine unless it has one by wish. */
+    /** Returns a copy with the given host name, unless one is already set. */
     Wishes withHostName(String usual) {
         return hostName.isEmpty() ? new Wishes(usual, settings, openings, hosts, users) : this;
     }
 
-    /** Reads them; what is wrong is in the diagnostics, each with its place. */
+    /** Parses the file and reports each error, with its position, to the diagnostics. */
     static Wishes read(String file, String text, Diagnostics diagnostics) {
         String hostName = "";
         Map<String, String> settings = new LinkedHashMap<>();
@@ -116,7 +117,7 @@ record Wishes(
                     if (USER.matcher(rest).matches()) {
                         users.add(rest);
                     } else {
-                        expected = "user NAME, in small letters";
+                        expected = "user NAME, in lower case";
                     }
                 }
                 default -> expected = Suggestions.advice(parts[0], WORDS);

@@ -1,7 +1,4 @@
-/**
- * {@code aplomb system}: what availability needs of the operating system, shown, put in force on
- * request, and taken back.
- */
+/** {@code aplomb system}, which shows, applies and undoes the operating system settings needed for high availability. */
 @NullMarked
 package io.aplomb.doctor.hostconfig;
 

@@ -7,7 +7,7 @@ import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Opening;
 import org.junit.jupiter.api.Test;
 
-/** Rules as nft 1.0.6 prints them, and which packets they keep out. */
+/** Tests rulesets as nft 1.0.6 prints them, and which packets they block. */
 final class FirewallReaderTest {
     private static final String HEAD =
             """

@@ -6,7 +6,7 @@ import io.aplomb.linux.RunningProcess;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whose configuration counts on this machine. */
+/** Tests which processes count as running on this machine. */
 final class ProgramTableTest {
     private static final List<String> PROXY =
             List.of(
@@ -18,7 +18,7 @@ final class ProgramTableTest {
                     "-f",
                     "/lab/a.cfg");
 
-    /** It may have been another machine's: what it was started with must not count here. */
+    /** The process may have belonged to another machine, so its configuration must be ignored. */
     @Test
     void processEndsWhileItIsLookedAt_itIsNotOfThisMachine() throws Exception {
         Process process = new ProcessBuilder("cat").start();

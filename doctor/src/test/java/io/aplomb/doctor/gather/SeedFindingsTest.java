@@ -18,14 +18,11 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/**
- * What beginners copy from courses: each platform's files together give exactly the findings that
- * {@code seeds/expected.txt} lists.
- */
+/** Checks configurations that beginners copy from courses: each platform's files must give exactly the findings listed in {@code seeds/expected.txt}. */
 final class SeedFindingsTest {
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
 
-    /** Files that belong to one platform. */
+    /** The files of each platform. */
     private static final List<List<String>> PLATFORMS =
             List.of(
                     List.of("chapitre59.haproxy.cfg"),
@@ -39,7 +36,7 @@ final class SeedFindingsTest {
                     List.of("these-master.keepalived.conf", "these-slave.keepalived.conf"),
                     List.of("these.pcs.sh"));
 
-    /** Certificates and error pages that the configurations name are there. */
+    /** Pretends that the certificates and error pages named in the configurations exist. */
     private static final FileResolver FILES =
             new FileResolver() {
                 @Override
@@ -96,7 +93,7 @@ final class SeedFindingsTest {
                 Path.of(Objects.requireNonNull(expected, "expected.txt").toURI()).getParent());
     }
 
-    /** Those of the folder, and no others. */
+    /** Provides only the files of one directory. */
     private record FolderFiles(Path folder) implements KeepalivedFiles {
         @Override
         public Content read(String path) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What cannot be read must not look as if nobody wanted it. */
+/** Verifies that unreadable facts cause errors instead of being treated as absent. */
 final class UnreadableFactsTest {
     @TempDir private Path folder;
 

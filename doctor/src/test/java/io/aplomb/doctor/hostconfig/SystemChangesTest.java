@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine that is to balance a virtual address behind a closed firewall. */
+/** Tests changes to a machine that must balance a virtual IP behind a closed firewall. */
 final class SystemChangesTest {
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
     private static final Item HOSTS = Item.file(WantedSystem.HOSTS);
@@ -55,13 +55,13 @@ final class SystemChangesTest {
 
     private final Machine machine = new Machine();
 
-    /** Texts in memory; one item may refuse to change. */
+    /** In-memory items, one of which can be made to fail. */
     private static final class Machine implements Items {
         private final Map<Item, String> texts = new HashMap<>();
         private @Nullable Item refusing;
 
         Machine() {
-            // the end of the last line is missing, as people leave it
+            // The last line has no terminator, as is common after manual edits.
             texts.put(HOSTS, "127.0.0.1 localhost\n127.0.1.1 lb1");
             texts.put(Item.file(WantedSystem.RULES.getFirst()), "flush ruleset\n");
             texts.put(NONLOCAL, "0\n");

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Octets that never change, with equality by content: what records may carry. */
+/** Immutable byte sequence with equality by content, for use as a record component. */
 public final class Bytes {
 
-    /** No octets. */
+    /** The empty sequence. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private final byte[] octets;
@@ -17,17 +17,17 @@ public final class Bytes {
         this.octets = octets;
     }
 
-    /** A copy of these octets. */
+    /** Returns a sequence that holds a copy of the array. */
     public static Bytes of(byte[] octets) {
         return octets.length == 0 ? EMPTY : new Bytes(octets.clone());
     }
 
-    /** The UTF-8 form of a text. */
+    /** Returns the UTF-8 encoding of the text. */
     public static Bytes ofUtf8(String text) {
         return new Bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A copy the caller may change. */
+    /** Returns a copy that the caller may modify. */
     public byte[] toArray() {
         return octets.clone();
     }
@@ -36,7 +36,7 @@ public final class Bytes {
         return octets.length;
     }
 
-    /** The octet at that index, 0 and up. */
+    /** Returns the byte at the zero-based index. */
     public byte at(int index) {
         return octets[index];
     }
@@ -51,7 +51,7 @@ public final class Bytes {
         return Arrays.hashCode(octets);
     }
 
-    /** Hexadecimal digits. */
+    /** Returns the bytes as hexadecimal digits. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(octets);

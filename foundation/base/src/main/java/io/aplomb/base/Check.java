@@ -2,41 +2,26 @@ package io.aplomb.base;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Invariants that are checked always. A failed one is a bug of ours (or of the caller), never a
- * fault of a peer or a configuration, and is thrown unchecked.
- */
+/** Invariant checks that are always enabled. A failed check is a bug in Aplomb or in the caller, never a peer or configuration error, and throws an unchecked exception. */
 public final class Check {
 
     private Check() {}
 
-    /**
-     * What the caller passed is in the valid range.
-     *
-     * @throws IllegalArgumentException when it is not
-     */
+    /** Checks a precondition on an argument. @throws IllegalArgumentException if the condition is false */
     public static void argument(boolean holds, String message) {
         if (!holds) {
             throw new IllegalArgumentException(message);
         }
     }
 
-    /**
-     * The component itself is in a state in which this may be done.
-     *
-     * @throws IllegalStateException when it is not
-     */
+    /** Checks that the component's state permits the operation. @throws IllegalStateException if the condition is false */
     public static void state(boolean holds, String message) {
         if (!holds) {
             throw new IllegalStateException(message);
         }
     }
 
-    /**
-     * The value is there.
-     *
-     * @throws IllegalStateException when it is null
-     */
+    /** Returns the value after checking that it is not null. @throws IllegalStateException if it is null */
     public static <T> T present(@Nullable T value, String what) {
         if (value == null) {
             throw new IllegalStateException(what + " is absent");
@@ -44,11 +29,7 @@ public final class Check {
         return value;
     }
 
-    /**
-     * An index into something of that size.
-     *
-     * @throws IndexOutOfBoundsException when it is negative or not below the size
-     */
+    /** Returns the index after checking its bounds. @throws IndexOutOfBoundsException if it is negative or not less than {@code size} */
     public static int index(int index, int size) {
         if (index < 0 || index >= size) {
             throw new IndexOutOfBoundsException("index " + index + " of " + size);
@@ -56,7 +37,7 @@ public final class Check {
         return index;
     }
 
-    /** For a branch that cannot be reached; throw the result. */
+    /** Returns an exception for the caller to throw from an unreachable branch. */
     public static IllegalStateException unreachable(String why) {
         return new IllegalStateException("unreachable: " + why);
     }

@@ -1,11 +1,11 @@
 package io.aplomb.base;
 
-/** Where the time comes from: the shell gives the machine's, tests a virtual one. Any thread. */
+/** Source of time: the system clock in production, a virtual clock in tests. Thread-safe. */
 public interface Clock {
 
-    /** Nanoseconds since an arbitrary origin; never goes back. For durations and deadlines. */
+    /** Returns nanoseconds since an arbitrary origin. The value never decreases; use it for durations and deadlines. */
     long monotonicNs();
 
-    /** Milliseconds since 1970-01-01T00:00:00Z; may jump. For what people and peers read. */
+    /** Returns milliseconds since 1970-01-01T00:00:00Z. The value may jump; use it for timestamps shown to users or sent to peers. */
     long wallMs();
 }

@@ -2,14 +2,7 @@ package io.aplomb.base;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * One finding about a configuration text: where, how bad, what, and what to write instead.
- *
- * @param position the first character the finding is about
- * @param width how many characters it is about; 0 when the line as a whole is meant
- * @param sourceLine the text of that line as written, or null when there is none
- * @param suggestion a complete sentence such as {@code did you mean 'bind'?}, or null
- */
+/** Immutable error, warning or notice about a configuration file, with its position and an optional suggested fix. @param position the first character that the diagnostic refers to @param width the number of characters it refers to, or 0 for the whole line @param sourceLine the original text of the line, or null if unavailable @param suggestion a complete sentence such as {@code did you mean 'bind'?}, or null */
 public record Diagnostic(
         Severity severity,
         SourcePosition position,
@@ -18,7 +11,7 @@ public record Diagnostic(
         @Nullable String sourceLine,
         @Nullable String suggestion) {
 
-    /** Longest piece of a source line shown; a longer line is cut around the column. */
+    /** Maximum length of an excerpt. A longer line is truncated around the column. */
     private static final int MAX_EXCERPT_CHARS = 160;
 
     public Diagnostic {
@@ -45,26 +38,26 @@ public record Diagnostic(
         return new Diagnostic(Severity.NOTICE, position, message, null);
     }
 
-    /** The same finding with an advice; the text is printed as it is under the excerpt. */
+    /** Returns a copy with a suggestion, which is printed verbatim below the excerpt. */
     public Diagnostic suggesting(String advice) {
         return new Diagnostic(severity, position, message, width, sourceLine, advice);
     }
 
-    /** The same finding with the line it was found in and the number of characters to underline. */
+    /** Returns a copy with the source line and the number of characters to underline. */
     public Diagnostic excerpting(String line, int widthChars) {
         return new Diagnostic(severity, position, message, widthChars, line, suggestion);
     }
 
     /**
-     * The finding as printed, lines separated by {@code \n}, no newline at the end:
-     *
-     * <pre>
-     * haproxy.cfg:12:5: error: unknown keyword 'bnid' in 'frontend' section
-     *     bnid :80
-     *     ^~~~
-     *   did you mean 'bind'?
-     * </pre>
-     */
+ * Formats the diagnostic as lines separated by LF, without a trailing newline:
+ *
+ * <pre>
+ * haproxy.cfg:12:5: error: unknown keyword 'bnid' in 'frontend' section
+ *     bnid :80
+ *     ^~~~
+ *   did you mean 'bind'?
+ * </pre>
+ */
     public String render() {
         StringBuilder out = new StringBuilder();
         out.append(position).append(": ").append(severity.label()).append(": ").append(message);
@@ -90,7 +83,7 @@ public record Diagnostic(
         out.repeat('~', Math.max(0, tail));
     }
 
-    /** Control characters would move the caret or the terminal's cursor. */
+    /** Replaces control characters, which would misalign the caret or move the terminal's cursor. */
     private static String printable(String text) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

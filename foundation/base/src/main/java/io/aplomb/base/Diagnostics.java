@@ -10,13 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Collects the findings of one reading, in the order found; knows the texts, so that each finding
- * is kept with the line it is about. For one thread.
- *
- * <p>Bounded: past {@value #MAX_DIAGNOSTICS} findings only the number grows, because nobody reads
- * on and a hostile text must not fill the memory.
- */
+/** Collector for the diagnostics of one parse, in the order reported. Attaches the source line to each diagnostic. Not thread-safe. <p>After {@value #MAX_DIAGNOSTICS} diagnostics, further ones are only counted, so that malicious input cannot exhaust memory. */
 public final class Diagnostics {
 
     public static final int MAX_DIAGNOSTICS = 1000;
@@ -28,7 +22,7 @@ public final class Diagnostics {
     private final Set<Said> alreadySaid = new HashSet<>();
     private final Map<Severity, Integer> counts = new EnumMap<>(Severity.class);
 
-    /** Makes the lines of a text known, without their newlines, for the excerpts. */
+    /** Registers the lines of a file, without line terminators, for use in excerpts. */
     public void source(String file, List<String> lines) {
         linesByFile.put(file, lines);
     }
@@ -57,10 +51,7 @@ public final class Diagnostics {
         add(located(Diagnostic.notice(position, message), width));
     }
 
-    /**
-     * Adds a finding; one without an excerpt gets it when its text is known. What was said already
-     * of the same place is not said twice: several readers look at the same words.
-     */
+    /** Adds a diagnostic, attaching an excerpt if it has none and its file is registered. Drops duplicates, because several parsers may inspect the same tokens. */
     public void add(Diagnostic diagnostic) {
         Said said = new Said(diagnostic.severity(), diagnostic.position(), diagnostic.message());
         if (alreadySaid.size() < MAX_DIAGNOSTICS && !alreadySaid.add(said)) {
@@ -79,12 +70,12 @@ public final class Diagnostics {
         diagnostics.forEach(this::add);
     }
 
-    /** What was found, in the order found, at most {@link #MAX_DIAGNOSTICS}. */
+    /** Returns the diagnostics in the order reported, at most {@link #MAX_DIAGNOSTICS}. */
     public List<Diagnostic> all() {
         return List.copyOf(found);
     }
 
-    /** How many of that severity were found, those not kept included. */
+    /** Returns the number of diagnostics of the severity, including those not retained. */
     public int count(Severity severity) {
         return counts.getOrDefault(severity, 0);
     }
@@ -97,7 +88,7 @@ public final class Diagnostics {
         return counts.isEmpty();
     }
 
-    /** All findings as printed, each ended by a newline. */
+    /** Formats all diagnostics, each followed by a newline. */
     public String render() {
         String text = found.stream().map(d -> d.render() + "\n").collect(Collectors.joining());
         int total = counts.values().stream().mapToInt(Integer::intValue).sum();

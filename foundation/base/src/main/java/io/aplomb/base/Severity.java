@@ -2,20 +2,18 @@ package io.aplomb.base;
 
 import java.util.Locale;
 
-/** How bad a diagnostic is, from bad to harmless. */
+/** Severity of a diagnostic, in decreasing order. */
 public enum Severity {
-    /** The configuration is refused. */
+    /** The configuration is rejected. */
     ERROR,
-    /** The configuration is taken, but something in it wants a change. */
+    /** The configuration is accepted, but should be corrected. */
     WARNING,
-    /**
-     * Valid, and silent in the product imitated, but probably not what is wanted. Never refuses.
-     */
+    /** The configuration is valid and the imitated product accepts it silently, but it is probably not what the operator intended. Never causes rejection. */
     ADVICE,
-    /** Something worth knowing; nothing needs a change. */
+    /** Information that requires no change. */
     NOTICE;
 
-    /** The word printed in front of the message. */
+    /** Returns the label printed before the message. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -3,11 +3,11 @@ package io.aplomb.base;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a line into words as a shell does: blanks separate, quotes and backslashes keep. Pure. */
+/** Splits a line into arguments as a shell does, honouring quotes and backslashes. */
 public final class ShellWords {
     private ShellWords() {}
 
-    /** The words of a line; a quote that is not closed reaches to the end. */
+    /** Returns the arguments of a line. An unclosed quote extends to the end of the line. */
     public static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

@@ -1,12 +1,6 @@
 package io.aplomb.base;
 
-/**
- * A place in a configuration text.
- *
- * @param file the name the text was given by its reader
- * @param line 1-based; 0 means the text as a whole
- * @param column 1-based, counted in characters; 0 means the line as a whole
- */
+/** Position in a configuration file. @param file the name under which the file was loaded @param line 1-based, or 0 for the whole file @param column 1-based and counted in characters, or 0 for the whole line */
 public record SourcePosition(String file, int line, int column)
         implements Comparable<SourcePosition> {
 
@@ -15,12 +9,12 @@ public record SourcePosition(String file, int line, int column)
         Check.argument(column >= 0, "column is negative");
     }
 
-    /** The text as a whole. */
+    /** Returns the position that denotes the whole file. */
     public static SourcePosition ofFile(String file) {
         return new SourcePosition(file, 0, 0);
     }
 
-    /** {@code file:line:column}, without the parts that are 0. */
+    /** Returns {@code file:line:column}, omitting the parts that are 0. */
     @Override
     public String toString() {
         if (line == 0) {
@@ -29,7 +23,7 @@ public record SourcePosition(String file, int line, int column)
         return column == 0 ? file + ":" + line : file + ":" + line + ":" + column;
     }
 
-    /** By file name, then line, then column. */
+    /** Orders by file name, then line, then column. */
     @Override
     public int compareTo(SourcePosition other) {
         int byFile = file.compareTo(other.file);

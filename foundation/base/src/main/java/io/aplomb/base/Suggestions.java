@@ -4,23 +4,15 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Finds the known word somebody most likely meant.
- *
- * <p>Distance: optimal string alignment (Damerau-Levenshtein in which no piece is edited twice), so
- * a letter missing, added, changed, or two neighbours swapped cost 1 each.
- */
+/** Spelling suggestions for mistyped keywords and names. <p>Uses the optimal string alignment distance (Damerau-Levenshtein in which no substring is edited twice): a deletion, an insertion, a substitution and a transposition of adjacent characters each cost 1. */
 public final class Suggestions {
 
-    /** Longer words are not compared: nobody mistypes a keyword of that length. */
+    /** Longer input is unlikely to be a mistyped keyword and is not compared. */
     private static final int MAX_WORD_CHARS = 64;
 
     private Suggestions() {}
 
-    /**
-     * The candidate nearest to the word, if near enough: one edit for up to 4 characters, then one
-     * more for each further 4, at most 4. Case is ignored. Equally near: the first in alphabet.
-     */
+    /** Returns the closest candidate within the allowed distance: one edit for up to 4 characters and one more for each further 4, at most 4. Ignores case and breaks ties alphabetically. */
     public static Optional<String> nearest(String word, Collection<String> candidates) {
         if (word.isEmpty() || word.length() > MAX_WORD_CHARS) {
             return Optional.empty();
@@ -46,10 +38,7 @@ public final class Suggestions {
         return Optional.ofNullable(nearest);
     }
 
-    /**
-     * What to tell somebody who wrote an unknown word: {@code did you mean 'web1'?}, or which words
-     * there are when none is near.
-     */
+    /** Returns a hint for an unknown word: {@code did you mean 'web1'?}, or the list of known values if none is close. */
     public static String advice(String word, Collection<String> known) {
         return nearest(word, known)
                 .map(near -> "did you mean '" + near + "'?")
@@ -60,7 +49,7 @@ public final class Suggestions {
         return Math.min(4, 1 + (lengthChars - 1) / 4);
     }
 
-    /** Number of edits from one word to the other. */
+    /** Returns the edit distance between two strings. */
     static int distance(String from, String to) {
         int[] beforeLast = new int[to.length() + 1];
         int[] last = new int[to.length() + 1];

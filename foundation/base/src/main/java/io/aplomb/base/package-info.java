@@ -1,4 +1,4 @@
-/** Clock, diagnostics with source positions, checks, counters. */
+/** Basic types for all modules: clock, diagnostics with source positions, and invariant checks. */
 @NullMarked
 package io.aplomb.base;
 

@@ -2,11 +2,11 @@ package io.aplomb.http;
 
 import java.util.Locale;
 
-/** Keeps the authority of a request's target and its Host field alike: RFC 9112 section 3.2.2. */
+/** Operations that keep the authority of a request target consistent with the Host field (RFC 9112 section 3.2.2). */
 public final class Authority {
     private Authority() {}
 
-    /** The scheme of an absolute-form target, else empty. */
+    /** Returns the scheme of an absolute-form target, or an empty string for any other form. */
     public static String scheme(HttpHead head) {
         int length = head.start.authorityOffset - head.start.targetOffset - "://".length();
         return head.start.authorityLength > 0 && length > 0
@@ -14,7 +14,7 @@ public final class Authority {
                 : "";
     }
 
-    /** After an edit of Host: a target that names a host names that one. False if it cannot. */
+    /** Copies an edited Host field into the target's authority, if the target has one. @return false if the target cannot be updated */
     public static boolean followHost(HttpHead head) {
         if (head.start.authorityLength == 0) {
             return true;
@@ -28,14 +28,14 @@ public final class Authority {
                 || replace(head, authority.substring(0, authority.lastIndexOf('@') + 1) + host);
     }
 
-    /** Drops a port that is empty or the scheme's own: RFC 3986 section 6.2.3. */
+    /** Removes a port that is empty or the scheme's default (RFC 3986 section 6.2.3). */
     public static void normalize(HttpHead head) {
         if (head.start.authorityLength == 0) {
             return;
         }
         String authority = head.authority();
         int colon = authority.lastIndexOf(':');
-        // Without a host, some servers would take the first segment of a path for one.
+        // With an empty authority, some servers would read the first path segment as the host.
         if (colon < 0 || (colon == 0 && head.start.pathAndQueryLength() > 0)) {
             return;
         }
@@ -47,7 +47,7 @@ public final class Authority {
                     case "443" -> scheme.isEmpty() || scheme.equals("https");
                     default -> false;
                 };
-        // CONNECT needs its port; its Host field in HTTP/1.1 does not.
+        // The target of CONNECT requires the port, but its HTTP/1.1 Host field does not.
         boolean done =
                 implied
                         && (scheme.isEmpty()
@@ -63,7 +63,7 @@ public final class Authority {
     private static boolean replace(HttpHead head, String authority) {
         String target = head.target();
         int from = head.start.authorityOffset - head.start.targetOffset;
-        // Any of these would move the path that rules have judged.
+        // Any of these characters would change the path after rules have been evaluated on it.
         return authority.chars().noneMatch(c -> c == '/' || c == '?' || c == '#')
                 && head.setTarget(
                         target.substring(0, from)

@@ -1,15 +1,15 @@
 package io.aplomb.http;
 
-/** How the end of a message's body is found: RFC 9112 section 6.3. */
+/** Framing of a message body, which determines where it ends (RFC 9112 section 6.3). */
 public enum BodyKind {
     /** No body follows the head. */
     NONE,
-    /** A number of bytes known from the Content-Length. */
+    /** Content-Length gives the number of bytes. */
     LENGTH,
     /** Chunks, then trailers: RFC 9112 section 7.1. */
     CHUNKED,
-    /** A response's body that lasts until the server closes. */
+    /** A response body that ends when the server closes the connection. */
     UNTIL_CLOSE,
-    /** Not HTTP any more, in both directions: after 101, and after a 2xx to CONNECT. */
+    /** Opaque bytes in both directions, after a 101 response or a 2xx response to CONNECT. */
     TUNNEL
 }

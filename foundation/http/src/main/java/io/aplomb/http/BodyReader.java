@@ -3,10 +3,7 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells where a message's body ends in the stream, however it is framed (RFC 9112 sections 6.3 and
- * 8). Reusable, one for each direction of a connection, on its event loop.
- */
+/** Reader that finds the end of a message body in a byte stream, for any framing (RFC 9112 sections 6.3 and 8). One instance is reused for each direction of a connection. Confined to one event loop. */
 public final class BodyReader {
     /** Returned for a body that violates its framing. */
     public static final int ERROR = ChunkedDecoder.ERROR;
@@ -16,11 +13,7 @@ public final class BodyReader {
     private long remaining;
     private long taken;
 
-    /**
-     * Begins a body.
-     *
-     * @param length its length in bytes, used for {@link BodyKind#LENGTH} only
-     */
+    /** Starts a new body. @param length the body length in bytes, used for {@link BodyKind#LENGTH} only */
     public void begin(BodyKind bodyKind, long length, Compliance compliance) {
         if (bodyKind == BodyKind.LENGTH && length < 0) {
             throw new IllegalArgumentException("length " + length);
@@ -33,14 +26,14 @@ public final class BodyReader {
         }
     }
 
-    /** Keeps the trailers of a chunked body that has begun, for {@link #trailers}. */
+    /** Retains the trailers of the current chunked body for {@link #trailers}. */
     public void keepTrailers() {
         if (kind == BodyKind.CHUNKED) {
             chunks.keepTrailers();
         }
     }
 
-    /** The trailer lines of a finished body, each with its CRLF; empty if none were kept. */
+    /** Returns the trailer lines of a finished body, each with its CRLF, or an empty string if none were retained. */
     public String trailers() {
         return kind == BodyKind.CHUNKED ? chunks.trailers() : "";
     }
@@ -49,9 +42,7 @@ public final class BodyReader {
         return kind;
     }
 
-    /**
-     * Whether the last byte of the body has been seen; never for bodies that end with the stream.
-     */
+    /** Returns whether the last byte of the body has been seen. Always false for bodies that end when the connection closes. */
     public boolean isFinished() {
         return switch (kind) {
             case NONE -> true;
@@ -61,12 +52,12 @@ public final class BodyReader {
         };
     }
 
-    /** Whether the body is complete if the peer closes now: RFC 9112 section 8. */
+    /** Returns whether the body would be complete if the peer closed now (RFC 9112 section 8). */
     public boolean isCompleteAtClose() {
         return isFinished() || kind == BodyKind.UNTIL_CLOSE || kind == BodyKind.TUNNEL;
     }
 
-    /** Bytes of the body still to come for {@link BodyKind#LENGTH}; -1 when that is not known. */
+    /** Returns the number of body bytes still expected, or -1 if unknown. */
     public long remainingBytes() {
         return switch (kind) {
             case NONE -> 0;
@@ -76,67 +67,43 @@ public final class BodyReader {
         };
     }
 
-    /**
-     * What was found so far counts as in a dialect: see {@link HtxSizes}.
-     *
-     * @param majorVersion by which the message came: only in HTTP/1 do absent trailers have an end
-     *     mark
-     */
+    /** Returns the size of the body read so far, as the dialect counts it (see {@link HtxSizes}). @param majorVersion the HTTP version of the received message; only HTTP/1 counts an end mark when there are no trailers */
     public long countedBytes(Dialect dialect, int majorVersion) {
         return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY
                 ? chunks.htxBytes(majorVersion == 1)
                 : taken;
     }
 
-    /** The least length the payload can have by what is known so far, without framing. */
+    /** Returns a lower bound on the payload length, excluding framing. */
     public long knownPayloadBytes() {
         return kind == BodyKind.CHUNKED ? chunks.payloadBytes() : taken + remaining;
     }
 
-    /** Why a call returned {@link #ERROR}, else null. */
+    /** Returns the reason for an {@link #ERROR} result, or null if there was none. */
     public @Nullable Violation violation() {
         return kind == BodyKind.CHUNKED ? chunks.violation() : null;
     }
 
-    /**
-     * Checks what has come of a body of which nothing was taken yet. The next {@link #scan} goes on
-     * where this stopped.
-     *
-     * @return false if it is malformed
-     */
+    /** Validates the buffered part of a body before any of it is consumed. The next {@link #scan} resumes where this call stopped. @return false if the body is malformed */
     public boolean lookAhead(ByteBuf in) {
         return kind != BodyKind.CHUNKED || chunks.lookAhead(in);
     }
 
-    /**
-     * Looks at all readable bytes without consuming any, to pass the body on as it is.
-     *
-     * @return how many of them belong to this body; the caller must take exactly these before the
-     *     next call. {@link #ERROR} if the body is malformed
-     */
+    /** Scans the readable bytes without consuming them, for forwarding the body unchanged. @return the number of bytes that belong to this body, exactly which the caller must consume before the next call, or {@link #ERROR} if the body is malformed */
     public int scan(ByteBuf in) {
         int count = kind == BodyKind.CHUNKED ? chunks.scan(in) : plain(in);
         taken += Math.max(0, count);
         return count;
     }
 
-    /**
-     * Consumes framing up to the next payload, to pass on the payload alone.
-     *
-     * @return how many payload bytes now stand at the reader index, which the caller must take
-     *     before the next call; 0 if the input is used up or the body is finished; {@link #ERROR}
-     *     if it is malformed
-     */
+    /** Consumes framing up to the next payload, for forwarding only the payload. @return the number of payload bytes at the reader index, which the caller must consume before the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed */
     public int nextData(ByteBuf in) {
         int count = kind == BodyKind.CHUNKED ? chunks.nextData(in) : plain(in);
         taken += Math.max(0, count);
         return count;
     }
 
-    /**
-     * How many of the next bytes need not be looked at: none of chunks, and never the last one, by
-     * which {@link #scan} finds the end.
-     */
+    /** Returns how many upcoming bytes can be forwarded without inspection. This is 0 for a chunked body and excludes the last byte, which {@link #scan} needs to detect the end. */
     public long opaqueBytes() {
         return switch (kind) {
             case NONE, CHUNKED -> 0;
@@ -145,7 +112,7 @@ public final class BodyReader {
         };
     }
 
-    /** So many of the {@link #opaqueBytes} have gone another way. */
+    /** Accounts for {@link #opaqueBytes} that were forwarded without passing through this reader. */
     public void skip(int count) {
         if (count > opaqueBytes()) {
             throw new IllegalArgumentException(count + " bytes of " + opaqueBytes());
@@ -166,7 +133,7 @@ public final class BodyReader {
                 yield count;
             }
             case UNTIL_CLOSE, TUNNEL -> available;
-            case CHUNKED -> throw new IllegalStateException("chunked is not plain");
+            case CHUNKED -> throw new IllegalStateException("a chunked body requires the chunk decoder");
         };
     }
 }

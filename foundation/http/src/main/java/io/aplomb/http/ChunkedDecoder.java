@@ -4,14 +4,13 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a chunked body as it arrives: RFC 9112 section 7.1. Reusable, one for each direction of a
- * connection, on its event loop; keeps nothing of the data.
+ * Incremental decoder for a chunked body (RFC 9112 section 7.1). One instance is reused for each direction of a connection, and it buffers no payload. Confined to one event loop.
  *
- * <p>Two ways to use it, not to be mixed within one body: {@link #scan} says how many bytes belong
- * to the body, framing included, to pass them on as they are; {@link #nextData} steps over the
- * framing and points at payload, to send it in another framing. Trailers are checked, their names
- * put in lower case where they stand, and with {@code nextData} dropped unless {@link
- * #keepTrailers} is asked for (RFC 9110 section 6.5.1).
+ * <p>There are two modes, which must not be mixed within one body. {@link #scan} counts the bytes
+ * of the body, including framing, so that the caller can forward them unchanged. {@link #nextData}
+ * skips the framing and locates the payload, so that the caller can reframe it. The decoder
+ * validates trailers and lowercases their names in place. {@code nextData} drops them unless {@link
+ * #keepTrailers} was called (RFC 9110 section 6.5.1).
  *
  * <pre>
  *  SIZE_FIRST -> SIZE -> (SIZE_BLANK) -> (EXTENSION) -> SIZE_LF -> DATA -> DATA_CR -> DATA_LF -> SIZE_FIRST
@@ -21,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ChunkedDecoder {
-    /** Where in the body the next byte stands. */
+    /** Position of the next byte in the chunked syntax. */
     private enum State {
-        /** The first digit of a size must come. */
+        /** The first digit of a chunk size. */
         SIZE_FIRST,
-        /** More digits, or what ends the size. */
+        /** Further digits of the size, or its terminator. */
         SIZE,
         /** Whitespace after the size. */
         SIZE_BLANK,
@@ -37,7 +36,7 @@ public final class ChunkedDecoder {
         DATA,
         /** The CR after payload. */
         DATA_CR,
-        /** The LF after it. */
+        /** The LF after payload. */
         DATA_LF,
         /** The start of a trailer line, or the CR of the empty line at the end. */
         TRAILER_FIRST,
@@ -49,7 +48,7 @@ public final class ChunkedDecoder {
         TRAILER_LF,
         /** The LF of the empty line at the end. */
         LAST_LF,
-        /** The body is over; what follows is another message. */
+        /** The body is complete; further bytes belong to the next message. */
         FINISHED,
         /** The body violates the syntax; nothing more can be read. */
         FAILED
@@ -58,13 +57,10 @@ public final class ChunkedDecoder {
     /** Returned for a body that violates the syntax. */
     public static final int ERROR = -1;
 
-    /** A size of more digits could overflow; 2^60 bytes are enough for anyone. */
+    /** Limits a chunk to 2^60 bytes; more digits could overflow a long. */
     private static final int MAX_SIZE_DIGITS = 15;
 
-    /**
-     * How many bytes size lines may have beyond a fair share of {@link #FAIR_LINE_BYTES} and twice
-     * the payload, or a sender could keep the proxy busy with extensions alone.
-     */
+    /** Maximum number of bytes by which size lines may exceed their allowance of {@link #FAIR_LINE_BYTES} plus twice the payload. Stops a sender from keeping the proxy busy with chunk extensions alone. */
     private static final int MAX_EXCESS_BYTES = 16384;
 
     private static final int FAIR_LINE_BYTES = 16;
@@ -85,10 +81,10 @@ public final class ChunkedDecoder {
     private long payloadBytes;
     private @Nullable StringBuilder trailers;
 
-    /** Checked already, and still to be given out by {@link #scan}. */
+    /** Bytes already validated but not yet returned by {@link #scan}. */
     private int aheadBytes;
 
-    /** Begins a body. */
+    /** Starts a new body. */
     public void begin(Compliance mode) {
         state = State.SIZE_FIRST;
         compliance = mode;
@@ -104,13 +100,13 @@ public final class ChunkedDecoder {
         trailers = null;
     }
 
-    /** Keeps the trailers of this body, which are otherwise dropped by {@link #nextData}. */
+    /** Retains the trailers of this body, which {@link #nextData} would otherwise drop. */
     public void keepTrailers() {
         forgetLookAhead();
         trailers = new StringBuilder();
     }
 
-    /** The trailer lines kept, each with its CRLF; whole once the body is finished. */
+    /** Returns the retained trailer lines, each with its CRLF. They are complete once the body is finished. */
     public String trailers() {
         return trailers == null ? "" : trailers.toString();
     }
@@ -119,29 +115,24 @@ public final class ChunkedDecoder {
         return state == State.FINISHED && aheadBytes == 0;
     }
 
-    /** Why a call returned {@link #ERROR}, else null. */
+    /** Returns the reason for an {@link #ERROR} result, or null if there was none. */
     public @Nullable Violation violation() {
         return violation;
     }
 
-    /** See {@link HtxSizes}; a trailer is taken to have one space after its colon. */
+    /** Returns the HTX size so far (see {@link HtxSizes}), assuming one space after each trailer's colon. */
     long htxBytes(boolean alwaysMarksEnd) {
         boolean marked = state == State.FINISHED && (alwaysMarksEnd || trailerCount > 0);
-        // The CR of the last line stands for the end mark.
+        // The CR of the last line accounts for the end mark.
         return payloadBytes + (marked ? trailerBytes - trailerCount * ": \r".length() : 0);
     }
 
-    /** Payload bytes seen so far, without framing. */
+    /** Returns the number of payload bytes seen so far, excluding framing. */
     public long payloadBytes() {
         return payloadBytes;
     }
 
-    /**
-     * Looks at all readable bytes without consuming any.
-     *
-     * @return how many of them belong to this body; the caller must take exactly these before the
-     *     next call. {@link #ERROR} if the body is malformed
-     */
+    /** Scans the readable bytes without consuming them. @return the number of bytes that belong to this body, exactly which the caller must consume before the next call, or {@link #ERROR} if the body is malformed */
     public int scan(ByteBuf in) {
         int count = lookAhead(in) ? aheadBytes : ERROR;
         aheadBytes = 0;
@@ -167,20 +158,14 @@ public final class ChunkedDecoder {
         return state != State.FAILED;
     }
 
-    /** What was looked at has to be read anew if its framing is to be taken off. */
+    /** Restarts after a look-ahead, because removing the framing requires parsing those bytes again. */
     private void forgetLookAhead() {
         if (aheadBytes > 0) {
             begin(compliance);
         }
     }
 
-    /**
-     * Consumes framing up to the next payload.
-     *
-     * @return how many payload bytes now stand at the reader index, which the caller must take
-     *     before the next call; 0 if the input is used up or the body is finished; {@link #ERROR}
-     *     if it is malformed
-     */
+    /** Consumes framing up to the next payload. @return the number of payload bytes at the reader index, which the caller must consume before the next call; 0 if the input is exhausted or the body is finished; {@link #ERROR} if the body is malformed */
     public int nextData(ByteBuf in) {
         forgetLookAhead();
         int at = in.readerIndex();
@@ -208,9 +193,7 @@ public final class ChunkedDecoder {
         return count;
     }
 
-    /**
-     * Reads framing until payload, the end of the body, or the end of input. Negative if it fails.
-     */
+    /** Parses framing up to payload, the end of the body or the end of input. Returns the next index, or a negative value on error. */
     private int framing(ByteBuf in, int from, int end) {
         int at = from;
         while (at < end && state != State.DATA && state != State.FINISHED) {
@@ -270,7 +253,7 @@ public final class ChunkedDecoder {
         return acceptAfterSize(b);
     }
 
-    /** RFC 9112 section 7.1.1: {@code chunk-ext = *( BWS ";" ... )}; its content is ignored. */
+    /** Skips a chunk extension, {@code chunk-ext = *( BWS ";" ... )} (RFC 9112 section 7.1.1). */
     private @Nullable Violation acceptAfterSize(byte b) {
         if (++lineBytes + excessBytes > MAX_EXCESS_BYTES) {
             return Violation.CHUNK_EXTENSION_TOO_LARGE;
@@ -364,7 +347,7 @@ public final class ChunkedDecoder {
                 : null;
     }
 
-    /** By length and hash only: the name is not kept, and to refuse a collision does no harm. */
+    /** Compares only length and hash, because the name is not stored and rejecting a collision is harmless. */
     private boolean isForbidden(FieldName name) {
         return nameLength == name.lowerCase.length && nameHash == name.hashCode();
     }

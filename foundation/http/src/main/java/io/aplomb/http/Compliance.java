@@ -1,13 +1,10 @@
 package io.aplomb.http;
 
-/** How strictly messages are read; what each mode tolerates is the table {@link Violation}. */
+/** Strictness of message parsing. {@link Violation} lists what each mode tolerates. */
 public enum Compliance {
-    /** The default: everything that two programs could read in two ways is refused. */
+    /** The default: rejects anything that two implementations could interpret differently. */
     STRICT,
 
-    /**
-     * HAProxy's {@code option accept-invalid-http-request} and {@code accept-invalid-http-response}
-     * (manual section 4.2): lets odd but still unambiguous messages pass.
-     */
+    /** Accepts invalid but unambiguous messages, like HAProxy's {@code option accept-invalid-http-request} and {@code accept-invalid-http-response} (manual section 4.2). */
     RELAXED
 }

@@ -3,17 +3,9 @@ package io.aplomb.http;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds and edits one cookie in the {@code Cookie} fields of a request or the {@code Set-Cookie}
- * fields of a response, the way HAProxy's cookie persistence reads them (manual section 4.2, {@code
- * cookie}; RFC 6265 section 4): names are case-sensitive, blanks around {@code =} are ignored, a
- * value ends at {@code ;} or {@code ,} outside double quotes.
- *
- * <p>One reusable cursor for each thread. After a {@code find} that returned true the other methods
- * speak of the cookie found, until the head is edited otherwise.
- */
+/** Cursor that finds and edits one cookie in the {@code Cookie} fields of a request or the {@code Set-Cookie} fields of a response. It parses them like HAProxy's cookie persistence (manual section 4.2, {@code cookie}; RFC 6265 section 4): names are case-sensitive, whitespace around {@code =} is ignored, and a value ends at an unquoted {@code ;} or {@code ,}. <p>After a successful {@code find}, the other methods refer to the cookie found until other code edits the head. Reusable; not thread-safe. */
 public final class Cookies {
-    /** RFC 2965: unlike Set-Cookie, a list. */
+    /** Unlike Set-Cookie, this field holds a list of cookies (RFC 2965). */
     private static final FieldName SET_COOKIE2 = FieldName.of("Set-Cookie2");
 
     private int fieldIndex = -1;
@@ -25,28 +17,28 @@ public final class Cookies {
     private int nameEnd;
     private boolean hasValue;
 
-    /** The bytes of a cookie's name, to be prepared once. */
+    /** Encodes a cookie name for the {@code find} methods. Callers should cache the result. */
     public static byte[] name(String name) {
         return name.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Finds the first cookie of that name the client sent. */
+    /** Finds the first request cookie with the given name. */
     public boolean findInRequest(HttpHead request, byte[] name) {
         int index = request.indexOf(FieldName.COOKIE, 0);
         return index >= 0 && findFrom(request, name, index, 0);
     }
 
-    /** Finds the next one after the one found. */
+    /** Finds the next request cookie with the given name, after the current one. */
     public boolean findNextInRequest(HttpHead request, byte[] name) {
         return findFrom(request, name, fieldIndex, pairEnd - request.valueOffset(fieldIndex));
     }
 
-    /** Finds the first cookie of that name the server sets. */
+    /** Finds the first response cookie with the given name. */
     public boolean findInResponse(HttpHead response, byte[] name) {
         return findInResponse(response, name, 0);
     }
 
-    /** The same from a field on. */
+    /** Finds the first response cookie with the given name, starting at a field index. */
     public boolean findInResponse(HttpHead response, byte[] name, int firstField) {
         for (int i = nextSetting(response, firstField); i >= 0; i = nextSetting(response, i + 1)) {
             scanAt = response.valueOffset(i);
@@ -62,14 +54,14 @@ public final class Cookies {
         return false;
     }
 
-    /** The next field from that one on which sets cookies, -1 for none. */
+    /** Returns the index of the first Set-Cookie or Set-Cookie2 field at or after {@code firstField}, or -1. */
     public static int nextSetting(HttpHead response, int firstField) {
         int plain = response.indexOf(FieldName.SET_COOKIE, firstField);
         int list = response.indexOf(SET_COOKIE2, firstField);
         return plain < 0 || list < 0 ? Math.max(plain, list) : Math.min(plain, list);
     }
 
-    /** Where the cookie of the present pair ends in a response. */
+    /** Returns the offset at which the current response cookie ends, including its attributes. */
     private int endOfAttributes(HttpHead response, int field) {
         int end = response.valueOffset(field) + response.valueLength(field);
         int at = response.indexOf(SET_COOKIE2, field) == field ? pairEnd : end;
@@ -99,7 +91,7 @@ public final class Cookies {
         return fieldIndex;
     }
 
-    /** Offset of the value in {@link HttpHead#array()}. */
+    /** Returns the offset of the value in {@link HttpHead#array()}. */
     public int valueOffset() {
         return valueOffset;
     }
@@ -112,7 +104,7 @@ public final class Cookies {
         return text(head, valueOffset, valueOffset + valueLength);
     }
 
-    /** The first {@code name=value} of a field that begins with a prefix, or null. */
+    /** Returns the first {@code name=value} pair of a field that starts with the prefix, or null. */
     public @Nullable String pairStartingWith(HttpHead head, int field, String prefix) {
         scanAt = head.valueOffset(field);
         int end = scanAt + head.valueLength(field);
@@ -128,7 +120,7 @@ public final class Cookies {
         return null;
     }
 
-    /** Gives the cookie found another value; its attributes and neighbours stay. */
+    /** Replaces the value of the current cookie, preserving its attributes and the other cookies. */
     public boolean replaceValue(HttpHead head, String value) {
         int start = head.valueOffset(fieldIndex);
         int end = start + head.valueLength(fieldIndex);
@@ -142,7 +134,7 @@ public final class Cookies {
         return true;
     }
 
-    /** Removes the cookie found from a request, with its attributes such as {@code $Path}. */
+    /** Removes the current cookie from a request, with its attributes such as {@code $Path}. */
     public boolean removeFromRequest(HttpHead request) {
         int end = request.valueOffset(fieldIndex) + request.valueLength(fieldIndex);
         int from = pairOffset;
@@ -153,12 +145,12 @@ public final class Cookies {
         return remove(request, from, to);
     }
 
-    /** Removes the cookie found from a response, with its attributes. */
+    /** Removes the current cookie from a response, with its attributes. */
     public boolean removeFromResponse(HttpHead response) {
         return remove(response, pairOffset, endOfAttributes(response, fieldIndex));
     }
 
-    /** A field goes with its last cookie, though {@code $Version} be left. */
+    /** Removes a range, and the whole field if no cookie remains, even if {@code $Version} does. */
     private boolean remove(HttpHead head, int from, int to) {
         int start = head.valueOffset(fieldIndex);
         int end = start + head.valueLength(fieldIndex);
@@ -178,7 +170,7 @@ public final class Cookies {
         return separated ? text.substring(0, text.length() - 1).stripTrailing() : text;
     }
 
-    /** A value that stays within its pair. */
+    /** Returns whether the value contains no unquoted separator. */
     private static boolean isCookieText(String value) {
         byte[] bytes = value.getBytes(StandardCharsets.ISO_8859_1);
         return valueEnd(bytes, 0, bytes.length) == bytes.length;
@@ -196,7 +188,7 @@ public final class Cookies {
         return true;
     }
 
-    /** Steps to the next {@code name=value} from {@link #scanAt}; a name alone is no cookie. */
+    /** Advances to the next {@code name=value} pair from {@link #scanAt}. A name without a value is not a cookie. */
     private boolean nextPair(byte[] bytes, int end) {
         int at = scanAt;
         while (at < end && (Octets.isBlank(bytes[at]) || isSeparator(bytes[at]))) {
@@ -254,7 +246,7 @@ public final class Cookies {
         return new String(head.array(), from, end - from, StandardCharsets.ISO_8859_1);
     }
 
-    /** Removes the blanks around the {@code =} of each cookie; attributes stay as they are. */
+    /** Removes the whitespace around the {@code =} of each cookie, leaving attributes unchanged. */
     public void removeBlanks(HttpHead head) {
         for (int i = nextField(head, 0); i >= 0; i = nextField(head, i + 1)) {
             removeBlanks(head, i);
@@ -275,7 +267,7 @@ public final class Cookies {
             scanAt = head.isRequest() ? pairEnd : endOfAttributes(head, field);
         }
         if (tight != null) {
-            // Without room the field stays as it came, and means the same.
+            // If the head is full, the field stays as received, which has the same meaning.
             boolean _ = head.setValueAt(field, tight + text(head, copied, end));
         }
     }

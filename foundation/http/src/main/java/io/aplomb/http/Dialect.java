@@ -1,15 +1,9 @@
 package io.aplomb.http;
 
-/** How messages are passed on where proxies differ and nothing is ambiguous. */
+/** Forwarding behavior in the unambiguous cases where proxies differ. */
 public enum Dialect {
-    /**
-     * As RFC 9110 section 7.6.1 asks, and for configurations of nginx: field names keep their case,
-     * and hop-by-hop fields end here.
-     */
+    /** Follows RFC 9110 section 7.6.1; used for nginx configurations. Field names keep their case, and hop-by-hop fields are removed. */
     RFC,
-    /**
-     * As HAProxy 2.6 does: field names are put in lower case, of the hop-by-hop fields only {@code
-     * close} and {@code keep-alive} end here, and {@link Violation.Rule#UNAMBIGUOUS} rows pass.
-     */
+    /** Follows HAProxy 2.6. Field names are lowercased, the only hop-by-hop items removed are {@code close} and {@code keep-alive}, and {@link Violation.Rule#UNAMBIGUOUS} violations are accepted. */
     HAPROXY
 }

@@ -3,13 +3,7 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
-/**
- * The ordered fields of one head as offsets into its {@link HeadBytes}.
- *
- * <p>Each field is a row of {@link #STRIDE} ints. {@link #LINE_END} is the end of its line when the
- * bytes from the name to there are exactly {@code name ":" SP value CRLF}, else 0; runs of such
- * lines that follow each other in the array are written with one copy.
- */
+/** Ordered list of the fields of one head, stored as offsets into its {@link HeadBytes}. <p>Each field is a row of {@link #STRIDE} ints. {@link #LINE_END} is the end of the field's line if the line is exactly {@code name ":" SP value CRLF}, and 0 otherwise. Adjacent lines of that form are encoded with a single copy. */
 final class FieldList {
     static final int STRIDE = 6;
     static final int NAME = 0;
@@ -29,7 +23,7 @@ final class FieldList {
     int[] rows = new int[FIRST_CAPACITY * STRIDE];
     int count;
 
-    /** An upper bound, exact to one byte a field, of the bytes all the lines take when encoded. */
+    /** Upper bound on the encoded size of all lines, accurate to one byte per field. */
     int encodedBytes;
 
     FieldList(HeadBytes bytes, Dialect dialect) {
@@ -88,7 +82,7 @@ final class FieldList {
         return -1;
     }
 
-    /** Appends a line and its row, for a checked value. False if the bytes have no room. */
+    /** Appends a field whose value is already validated. Returns false if the buffer is full. */
     boolean append(FieldName name, String value) {
         if (!bytes.reserve(name.wire.length + value.length() + LINE_OVERHEAD_BYTES)) {
             return false;
@@ -104,7 +98,7 @@ final class FieldList {
         return true;
     }
 
-    /** Appends the line of a field with a new value and points its row there. */
+    /** Appends a new line with the new value and points the field's row at it. */
     boolean replaceValue(int index, String value) {
         int nameLength = at(index, NAME_LENGTH);
         if (!bytes.reserve(nameLength + value.length() + LINE_OVERHEAD_BYTES)) {
@@ -119,10 +113,7 @@ final class FieldList {
         return true;
     }
 
-    /**
-     * Joins bytes of a following line to the last field, with spaces over what is between. False if
-     * the field frames the message, for its value has been judged already.
-     */
+    /** Appends a continuation line to the last field, overwriting the gap with spaces. Returns false for a framing field, whose value has already been interpreted. */
     boolean extendLast(int from, int end) {
         int row = (count - 1) * STRIDE;
         if (FramingFields.isFraming(
@@ -172,7 +163,7 @@ final class FieldList {
         count--;
     }
 
-    /** Moves the last field to a place before. */
+    /** Moves the last field to an earlier index. */
     void moveLastTo(int index) {
         int last = (count - 1) * STRIDE;
         int row = index * STRIDE;
@@ -187,13 +178,7 @@ final class FieldList {
         fillRow(row, name, nameLength, value, valueLength, signature, lineEnd);
     }
 
-    /**
-     * Writes all lines.
-     *
-     * @param pendingStart where a run that was begun before the fields starts (the start line), or
-     *     -1
-     * @param pendingEnd the end of that run
-     */
+    /** Writes all field lines. @param pendingStart the start of a preceding unwritten run (the start line), or -1 @param pendingEnd the end of that run */
     void encodeTo(ByteBuf out, int pendingStart, int pendingEnd) {
         byte[] source = bytes.array;
         int runStart = pendingStart;

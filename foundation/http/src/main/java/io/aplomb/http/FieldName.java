@@ -3,11 +3,7 @@ package io.aplomb.http;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/**
- * A field name prepared for fast lookups: lower-case bytes and a signature (RFC 9110 section 5.1).
- * Make one for each name a configuration uses, once, and keep it. Equality ignores ASCII case;
- * {@link #toString} gives the spelling it was made with, which is the one written on the wire.
- */
+/** Field name prepared for fast lookup, with lower-case bytes and a signature (RFC 9110 section 5.1). Create one per configured name and reuse it. Equality ignores ASCII case; {@link #toString} returns the original spelling, which is also written on the wire. Immutable. */
 public final class FieldName {
     public static final FieldName ACCEPT_ENCODING = of("Accept-Encoding");
     public static final FieldName AGE = of("Age");
@@ -48,7 +44,7 @@ public final class FieldName {
     final byte[] wire;
     final byte[] lowerCase;
 
-    /** What parser and lookups compare first; equal names have equal ones. */
+    /** Cheap hash that the parser and lookups compare first. Equal names have equal signatures. */
     final int signature;
 
     private final int hash;
@@ -61,12 +57,7 @@ public final class FieldName {
         this.hash = text.toLowerCase(Locale.ROOT).hashCode();
     }
 
-    /**
-     * Prepares a name.
-     *
-     * @throws IllegalArgumentException if it is not a token; check {@link #isValid} first for text
-     *     from outside
-     */
+    /** Creates a field name. @throws IllegalArgumentException if the name is not a token; check untrusted text with {@link #isValid} first */
     public static FieldName of(String name) {
         if (!isValid(name)) {
             throw new IllegalArgumentException("not a field name: \"" + name + "\"");
@@ -74,16 +65,12 @@ public final class FieldName {
         return new FieldName(name);
     }
 
-    /** Whether a text can be a field name: a non-empty token of RFC 9110 section 5.6.2. */
+    /** Returns whether the text is a valid field name, that is, a non-empty token (RFC 9110 section 5.6.2). */
     public static boolean isValid(String name) {
         return Octets.isToken(name);
     }
 
-    /**
-     * Length, first, middle and last letter of a name, case aside. Cheaper than a hash of all
-     * bytes, which would cost the parser more than all else it does with a name, and nearly as
-     * selective.
-     */
+    /** Combines the length with the first, middle and last letters, ignoring case. This is almost as selective as hashing every byte, which would dominate the cost of parsing a name. */
     static int signature(byte[] bytes, int offset, int length) {
         return length << 24
                 ^ Octets.LOWER[bytes[offset] & 0xff] << 16

@@ -3,12 +3,12 @@ package io.aplomb.http;
 import static io.aplomb.http.HeadParser.FAILED;
 import static io.aplomb.http.HeadParser.MORE;
 
-/** Reads one field line, or the empty line at the end: RFC 9112 section 5. */
+/** Parser for one field line, or the empty line that ends the head (RFC 9112 section 5). */
 final class FieldParser {
     private final HeadParser parser;
     private final int maxFields;
 
-    /** What each character of a name becomes while it is checked; 0 for those of no token. */
+    /** Maps each name byte to its stored form, or to 0 if it is not a token character. */
     private final byte[] spelling;
 
     private boolean endOfHead;
@@ -19,12 +19,12 @@ final class FieldParser {
         this.spelling = limits.dialect() == Dialect.HAPROXY ? Octets.LOWER_TOKEN : Octets.TOKEN;
     }
 
-    /** Whether the line just read was the empty one. */
+    /** Returns whether the last line parsed was the empty line. */
     boolean isEndOfHead() {
         return endOfHead;
     }
 
-    /** Index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
+    /** Returns the index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
     int parse(HttpHead head, byte[] bytes, int from, int end) {
         endOfHead = false;
         byte[] table = spelling;
@@ -80,7 +80,7 @@ final class FieldParser {
         return found == null ? next : parser.fail(found);
     }
 
-    /** Index after CRLF or a tolerated LF. */
+    /** Returns the index after CRLF or a tolerated bare LF. */
     private int lineEnd(HttpHead head, byte[] bytes, int at, int end) {
         if (at >= end) {
             return MORE;
@@ -94,7 +94,7 @@ final class FieldParser {
         return bytes[at + 1] == '\n' ? at + 2 : parser.fail(Violation.BARE_CR);
     }
 
-    /** Everything that does not begin with a token and a colon. */
+    /** Parses a line that does not start with a token and a colon. */
     private int parseOddLine(HttpHead head, byte[] bytes, int from, int at, int end) {
         byte found = bytes[at];
         if (at == from) {
@@ -118,7 +118,7 @@ final class FieldParser {
         };
     }
 
-    /** A name with a character no token has, which is at {@code invalid}. */
+    /** Parses a field whose name has a non-token character at index {@code invalid}. */
     private int parseInvalidName(HttpHead head, byte[] bytes, int from, int invalid, int end) {
         if (isControl(bytes[invalid])) {
             return parser.fail(Violation.FIELD_NAME_CONTROL_CHARACTER);
@@ -147,9 +147,7 @@ final class FieldParser {
         return (b >= 0 && b < ' ') || b == 0x7f;
     }
 
-    /**
-     * Joins a continuation to the value before it, spaces in place of the line end: RFC 9112 5.2.
-     */
+    /** Appends an obs-fold continuation to the previous value, replacing the line end with spaces (RFC 9112 section 5.2). */
     private int parseFold(HttpHead head, byte[] bytes, int from, int end) {
         Violation fold = head.isRequest() ? Violation.OBS_FOLD : Violation.OBS_FOLD_IN_RESPONSE;
         if (parser.refuses(fold, head)) {

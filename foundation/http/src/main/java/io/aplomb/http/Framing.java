@@ -2,11 +2,7 @@ package io.aplomb.http;
 
 import io.aplomb.base.Check;
 
-/**
- * Decides how a body is framed from parsed heads: RFC 9112 section 6.3, whose numbered rules are
- * cited at each line. Uses the facts of the parse ({@link HttpHead#contentLength()}, {@link
- * HttpHead#isChunked()}), so edits of the fields afterwards do not change the decision.
- */
+/** Rules that derive the body framing from a parsed head (RFC 9112 section 6.3; comments cite its numbered rules). They use the values recorded during parsing ({@link HttpHead#contentLength()}, {@link HttpHead#isChunked()}), so later field edits do not affect the result. */
 public final class Framing {
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int NO_CONTENT = 204;
@@ -14,7 +10,7 @@ public final class Framing {
 
     private Framing() {}
 
-    /** How the body of a request is framed. */
+    /** Returns the framing of a request body. */
     public static BodyKind ofRequest(HttpHead request) {
         if (request.isChunked()) {
             return BodyKind.CHUNKED; // rule 4
@@ -22,11 +18,7 @@ public final class Framing {
         return request.contentLength() > 0 ? BodyKind.LENGTH : BodyKind.NONE; // rules 6 and 7
     }
 
-    /**
-     * How the body of a response is framed.
-     *
-     * @param requestMethod the method of the request it answers
-     */
+    /** Returns the framing of a response body. @param requestMethod the method of the corresponding request */
     public static BodyKind ofResponse(HttpHead response, HttpMethod requestMethod) {
         int status = response.status();
         if (status == SWITCHING_PROTOCOLS) {
@@ -52,13 +44,10 @@ public final class Framing {
         };
     }
 
-    /**
-     * Undoes edits of the framing fields: the body goes on as it came, whatever they were made to
-     * say.
-     */
+    /** Reverts edits to the framing fields, because the body is forwarded with its original framing. */
     public static void restoreFields(HttpHead head) {
         restore(head, FieldName.TRANSFER_ENCODING, head.isChunked() ? "chunked" : "");
-        // Saying that a request without a body has none does no harm, and some servers insist on
+        // A zero Content-Length on a request without a body is harmless, and some servers require
         // it.
         boolean saysEmpty =
                 head.isRequest() && !head.isChunked() && head.contains(FieldName.CONTENT_LENGTH);
@@ -66,7 +55,7 @@ public final class Framing {
         restore(head, FieldName.CONTENT_LENGTH, length < 0 ? "" : Long.toString(length));
     }
 
-    /** Gives one framing field the value it had, or with an empty one removes it. */
+    /** Restores the value of one framing field, or removes the field if the value is empty. */
     public static void restore(HttpHead head, FieldName name, String value) {
         if (!value.isEmpty()
                 && head.count(name) == 1
@@ -74,15 +63,12 @@ public final class Framing {
             return;
         }
         head.remove(name);
-        // Beyond the room for rewriting if need be: without it the body would be read as a message.
+        // May exceed the rewrite reserve: without this field, the peer would parse the body as a
+        // message.
         Check.state(value.isEmpty() || head.fields.append(name, value), "room for framing");
     }
 
-    /**
-     * Gives a head that was built, not parsed, the fields and the facts of a framing.
-     *
-     * @param lengthBytes of the body, -1 for chunks
-     */
+    /** Sets the framing fields and flags of a locally built head. @param lengthBytes the body length, or -1 for chunked */
     public static void declare(HttpHead head, long lengthBytes) {
         head.contentLength = lengthBytes;
         if (lengthBytes < 0) {

@@ -2,7 +2,7 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** Gathers what the fields that frame or route a message say, as they are parsed. */
+/** Interpreter for the fields that frame or route a message. Records their meaning in the head during parsing. */
 final class FramingFields {
     private static final byte[] CHUNKED = lower("chunked");
     private static final byte[] CLOSE = lower("close");
@@ -16,7 +16,7 @@ final class FramingFields {
         return FieldName.of(text).lowerCase;
     }
 
-    /** Whether a name is of those this class reads. */
+    /** Returns whether this class interprets the named field. */
     static boolean isFraming(byte[] bytes, int name, int length, int signature) {
         return wellKnown(bytes, name, length, signature) != null;
     }
@@ -40,7 +40,7 @@ final class FramingFields {
                 : null;
     }
 
-    /** Notes the last field added. Returns what is wrong with it in every mode, or null. */
+    /** Records the field just added. Returns a violation that every mode rejects, or null. */
     static @Nullable Violation note(
             HttpHead head,
             byte[] bytes,
@@ -102,7 +102,7 @@ final class FramingFields {
         return null;
     }
 
-    /** RFC 9110 section 8.6, and the repetitions RFC 9112 section 6.3 rule 5 allows to repair. */
+    /** Parses Content-Length (RFC 9110 section 8.6), including the repeated values that RFC 9112 section 6.3 rule 5 allows merging. */
     private static @Nullable Violation noteContentLength(
             HttpHead head, byte[] bytes, int from, int end) {
         int at = from;
@@ -129,9 +129,7 @@ final class FramingFields {
         return null;
     }
 
-    /**
-     * RFC 9112 section 6.1; the lines of the field are one list, so the state is kept in the head.
-     */
+    /** Parses Transfer-Encoding (RFC 9112 section 6.1). Its lines form one list, so the head holds the state between calls. */
     private static @Nullable Violation noteTransferEncoding(
             HttpHead head, byte[] bytes, int from, int end) {
         head.facts |= HttpHead.TRANSFER_ENCODING;
@@ -153,7 +151,7 @@ final class FramingFields {
         return null;
     }
 
-    /** A token, parameters after it left aside. */
+    /** Returns whether the range is a token, ignoring any parameters after it. */
     private static boolean isCoding(byte[] bytes, int from, int end) {
         int at = from;
         while (at < end && Octets.LOWER_TOKEN[bytes[at] & 0xff] != 0) {
@@ -187,7 +185,7 @@ final class FramingFields {
         return at;
     }
 
-    /** A number of 1 or more digits up to 2^63 - 1, or -1. */
+    /** Parses a decimal number up to 2^63 - 1. Returns -1 if it is empty, invalid or too large. */
     static long decimal(byte[] bytes, int from, int end) {
         long number = 0;
         for (int i = from; i < end; i++) {

@@ -2,16 +2,12 @@ package io.aplomb.http;
 
 import java.util.Arrays;
 
-/**
- * The bytes of one head: what the peer sent, then what edits appended. Offsets into it stay valid.
- */
+/** Append-only buffer of one head: the received bytes, followed by those added by edits. Offsets into it stay valid. */
 final class HeadBytes {
-    /** Small: each connection and each stream of HTTP/2 has two heads, used or not. */
+    /** Kept small because every connection and HTTP/2 stream allocates two heads, even if unused. */
     private static final int FIRST_CAPACITY_BYTES = 128;
 
-    /**
-     * Appended edits leave dead bytes behind, so the array may be this many times the head's limit.
-     */
+    /** Edits leave unused bytes behind, so the array may grow to this multiple of the head size limit. */
     private static final int DEAD_BYTES_FACTOR = 7;
 
     byte[] array = new byte[FIRST_CAPACITY_BYTES];
@@ -26,7 +22,7 @@ final class HeadBytes {
         return maxLength / DEAD_BYTES_FACTOR;
     }
 
-    /** Makes room for more bytes; false if the bound forbids it. */
+    /** Reserves space for more bytes. Returns false if that would exceed the limit. */
     boolean reserve(int extraBytes) {
         if (extraBytes > maxLength - length) {
             return false;
@@ -38,13 +34,13 @@ final class HeadBytes {
         return true;
     }
 
-    /** Appends reserved bytes. The source may be this array. */
+    /** Appends bytes into reserved space. The source may be this buffer's own array. */
     void append(byte[] source, int offset, int count) {
         System.arraycopy(source, offset, array, length, count);
         length += count;
     }
 
-    /** Appends a text of chars 0 to 255 into reserved room, one byte each. */
+    /** Appends ISO 8859-1 text into reserved space, one byte per char. */
     void append(String text) {
         byte[] target = array;
         int at = length;

@@ -2,13 +2,11 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Judges a head as a whole once its last line is read, and repairs what the table says is repaired.
- */
+/** Validation of a complete head. Also applies the repairs that {@link Violation} specifies. */
 final class HeadChecks {
     private HeadChecks() {}
 
-    /** What is wrong in the parser's mode, or null. */
+    /** Returns a violation that the parser's mode rejects, or null. */
     static @Nullable Violation check(HeadParser parser, HttpHead head) {
         Violation found = null;
         if (head.isRequest()) {
@@ -119,10 +117,7 @@ final class HeadChecks {
         return null;
     }
 
-    /**
-     * A CONNECT has no content (RFC 9110 section 9.3.6): what follows is for the tunnel. If that is
-     * refused, what was announced as a body must not be read as a request.
-     */
+    /** Removes the framing of a CONNECT request, which has no content (RFC 9110 section 9.3.6): the bytes that follow belong to the tunnel. The connection must close if the tunnel is refused, so that the declared body is not parsed as a request. */
     private static void dropFraming(HttpHead head) {
         head.facts |= HttpHead.MUST_CLOSE;
         head.facts &= ~(HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING);
@@ -145,9 +140,7 @@ final class HeadChecks {
                 : null;
     }
 
-    /**
-     * Leaves one Content-Length in its shortest spelling, which nobody reads as octal or a list.
-     */
+    /** Leaves a single Content-Length without leading zeros, which no recipient can read as octal or as a list. */
     private static void reduceLengths(HttpHead head) {
         int first = head.indexOf(FieldName.CONTENT_LENGTH, 0);
         for (int i = head.indexOf(FieldName.CONTENT_LENGTH, first + 1);

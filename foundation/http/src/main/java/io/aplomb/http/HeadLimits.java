@@ -1,19 +1,12 @@
 package io.aplomb.http;
 
-/**
- * Bounds of one message head, and the dialect it is kept in.
- *
- * @param maxHeadBytes the most a received head may have, its last CRLF included ({@code
- *     tune.bufsize} less {@code tune.maxrewrite})
- * @param rewriteReserveBytes how much longer edits may make it ({@code tune.maxrewrite})
- * @param maxFields the most fields received ({@code tune.http.maxhdr})
- */
+/** Size limits and dialect of a message head. @param maxHeadBytes the maximum size of a received head, including its last CRLF ({@code tune.bufsize} minus {@code tune.maxrewrite}) @param rewriteReserveBytes the additional space available to edits ({@code tune.maxrewrite}) @param maxFields the maximum number of received fields ({@code tune.http.maxhdr}) */
 public record HeadLimits(
         int maxHeadBytes, int rewriteReserveBytes, int maxFields, Dialect dialect) {
-    /** The defaults of HAProxy: manual section 3.2. */
+    /** HAProxy's defaults (manual section 3.2). */
     public static final HeadLimits DEFAULT = new HeadLimits(15360, 1024, 101);
 
-    /** The highest limit there can be. */
+    /** The largest configurable limit. */
     public static final int LARGEST_HEAD_BYTES = 1 << 26;
 
     public HeadLimits {
@@ -28,7 +21,7 @@ public record HeadLimits(
         }
     }
 
-    /** In the dialect that changes nothing. */
+    /** Creates limits with {@link Dialect#RFC}. */
     public HeadLimits(int maxHeadBytes, int rewriteReserveBytes, int maxFields) {
         this(maxHeadBytes, rewriteReserveBytes, maxFields, Dialect.RFC);
     }
@@ -37,7 +30,7 @@ public record HeadLimits(
         return new HeadLimits(maxHeadBytes, rewriteReserveBytes, maxFields, other);
     }
 
-    /** The most bytes a head may take after edits. */
+    /** Returns the maximum size of a head after edits. */
     public int maxEncodedBytes() {
         return maxHeadBytes + rewriteReserveBytes;
     }

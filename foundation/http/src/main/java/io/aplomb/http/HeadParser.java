@@ -3,37 +3,24 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads message heads from a stream that arrives in pieces (RFC 9112 sections 2 to 6), one parser
- * for each direction of a connection, on that connection's event loop.
- *
- * <h2>How it reads</h2>
- *
- * Bytes are copied once into the {@link HttpHead} and looked at once there: a line is parsed while
- * its end is being found. When the bytes run out inside a line, only that line is parsed again, and
- * only after its LF has arrived; the search for that LF goes on where it stopped, so a head that
- * drips in costs no more than one in a piece. Framing facts are gathered as the fields pass.
- *
- * <p>The input is consumed only when a head is complete; between calls the caller may add to it and
- * move its bytes, but must not take any away. Nothing is thrown for what a peer sends.
- */
+/** Incremental parser for message heads (RFC 9112 sections 2 to 6). Each direction of a connection has one. Confined to that connection's event loop. <h2>Algorithm</h2> The parser copies bytes once into the {@link HttpHead} and parses each line while searching for its end. If the input ends inside a line, it parses only that line again, and only after its LF has arrived. The search for the LF resumes where it stopped, so a slowly arriving head costs no more than one that arrives whole. Framing information is recorded as the fields are parsed. <p>Input is consumed only when a head is complete. Between calls, the caller may append to the input or compact it, but must not consume any of it. Invalid input never causes an exception. */
 public final class HeadParser {
-    /** What a call of {@link #parse} came to. */
+    /** Result of {@link #parse}. */
     public enum Result {
-        /** The head's end has not arrived; call again with more bytes. */
+        /** The head is incomplete; call again with more bytes. */
         NEED_MORE,
-        /** The head is filled and its bytes consumed; the parser is ready for the next. */
+        /** The head is filled and its bytes are consumed; the parser is ready for the next head. */
         COMPLETE,
-        /** {@link #violation()} says why; the connection cannot be read any further. */
+        /** The head is invalid (see {@link #violation()}); the connection cannot be read any further. */
         ERROR
     }
 
-    /** Results of line parsers that are no index. */
+    /** Negative values that line parsers return instead of an index. */
     static final int MORE = -1;
 
     static final int FAILED = -2;
 
-    /** A first copy this big holds most heads and little of the body behind. */
+    /** Size of the first copy: enough for most heads without copying much of the body. */
     private static final int FIRST_COPY_BYTES = 1024;
 
     private final boolean requests;
@@ -47,10 +34,10 @@ public final class HeadParser {
     private boolean begun;
     private boolean startLineDone;
 
-    /** Where the line now being read starts. */
+    /** Start offset of the current line. */
     private int lineStart;
 
-    /** Neither CR nor LF is between {@link #lineStart} and here. */
+    /** Offset up to which the current line, from {@link #lineStart}, is known to contain no CR or LF. */
     private int searched;
 
     private HeadParser(
@@ -67,7 +54,7 @@ public final class HeadParser {
         return new HeadParser(true, false, limits, compliance);
     }
 
-    /** For requests of HTTP/2 that were put into the form of HTTP/1.1 and say {@code HTTP/2.0}. */
+    /** Creates a parser for HTTP/2 requests translated to HTTP/1.1 syntax with the version {@code HTTP/2.0}. */
     public static HeadParser ofTranslatedRequests(HeadLimits limits, Compliance compliance) {
         return new HeadParser(true, true, limits, compliance);
     }
@@ -76,35 +63,28 @@ public final class HeadParser {
         return new HeadParser(false, false, limits, compliance);
     }
 
-    /** Why the last call gave {@link Result#ERROR}, else null. */
+    /** Returns the reason for the last {@link Result#ERROR}, or null. */
     public @Nullable Violation violation() {
         return violation;
     }
 
-    /** Offset from the input's reader index of the line that violates. */
+    /** Returns the offset of the invalid line from the input's reader index. */
     public int errorLineOffset() {
         return lineStart;
     }
 
-    /**
-     * Whether bytes of a head have arrived that is not complete: a client timing out now gets 408.
-     */
+    /** Returns whether part of a head has arrived. A client that times out in this state gets a 408 response. */
     public boolean isInsideHead() {
         return begun && (startLineDone || searched > lineStart);
     }
 
-    /** Forgets what was read, for another connection. */
+    /** Resets the parser for use on another connection. */
     public void reset() {
         violation = null;
         begun = false;
     }
 
-    /**
-     * Reads on.
-     *
-     * @param in starts at the head's first byte until {@link Result#COMPLETE}
-     * @param head the same object until then; emptied when a head begins
-     */
+    /** Continues parsing. @param in the input, which must start at the head's first byte until {@link Result#COMPLETE} @param head the destination, which must be the same object until then; cleared at the start of each head */
     public Result parse(ByteBuf in, HttpHead head) {
         if (!begun) {
             begin(head);
@@ -152,7 +132,7 @@ public final class HeadParser {
         return true;
     }
 
-    /** Index after the head, {@link #MORE} or {@link #FAILED}. */
+    /** Returns the index after the head, {@link #MORE} or {@link #FAILED}. */
     private int parseLines(HttpHead head) {
         byte[] bytes = head.bytes.array;
         int end = head.bytes.length;
@@ -179,7 +159,7 @@ public final class HeadParser {
         return MORE;
     }
 
-    /** Whether what ended the search before has come: LF, or the byte after a CR. */
+    /** Resumes the search for the line end. Returns true once an LF, or the byte after a CR, has arrived. */
     private boolean findLineEnd(byte[] bytes, int end) {
         int at = searched;
         while (at < end && bytes[at] != '\n' && bytes[at] != '\r') {
@@ -233,7 +213,7 @@ public final class HeadParser {
         return compliance;
     }
 
-    /** Judges a line that ends with LF alone. */
+    /** Returns whether a line ending in a bare LF is rejected, and records the violation. */
     boolean refusesBareLf(HttpHead head) {
         return refuses(requests ? Violation.BARE_LF : Violation.BARE_LF_IN_RESPONSE, head);
     }
@@ -244,7 +224,7 @@ public final class HeadParser {
         return FAILED;
     }
 
-    /** Records a violation, in the head if it is let pass; true if it is not. */
+    /** Returns whether the violation is rejected. Records it in the parser if so, and in the head if it is tolerated. */
     boolean refuses(Violation found, HttpHead head) {
         if (found.isRefusedBy(compliance, limits.dialect())) {
             violation = found;

@@ -11,16 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/**
- * Dates of HTTP fields: RFC 9110 section 5.6.7. An instance remembers the last text it made, for
- * one thread that writes the date of the same second again and again.
- */
+/** Formatter and parser for HTTP dates (RFC 9110 section 5.6.7). An instance caches the text of the last second it formatted. Instances are not thread-safe. */
 public final class HttpDate {
     private static final DateTimeFormatter IMF_FIXDATE = pattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'");
     private static final DateTimeFormatter ASCTIME = pattern("EEE MMM ppd HH:mm:ss uuuu");
     private static final DateTimeFormatter COOKIE = pattern("EEE, dd-MMM-uuuu HH:mm:ss 'GMT'");
 
-    /** A two-digit year more than 50 years ahead is of the century before. */
+    /** A two-digit year more than 50 years in the future belongs to the previous century. */
     private static final int YEARS_AHEAD = 50;
 
     private long cachedSecond = Long.MIN_VALUE;
@@ -30,7 +27,7 @@ public final class HttpDate {
         return DateTimeFormatter.ofPattern(pattern, Locale.US);
     }
 
-    /** The IMF-fixdate of a second since 1970, UTC. */
+    /** Formats an epoch second as an IMF-fixdate, using the cache. */
     public String format(long epochSecond) {
         if (epochSecond != cachedSecond) {
             cachedText = imfFixdate(epochSecond);
@@ -39,17 +36,12 @@ public final class HttpDate {
         return cachedText;
     }
 
-    /** The IMF-fixdate of a second since 1970, UTC, without the memory. */
+    /** Formats an epoch second as an IMF-fixdate, without caching. */
     public static String imfFixdate(long epochSecond) {
         return IMF_FIXDATE.format(LocalDateTime.ofEpochSecond(epochSecond, 0, ZoneOffset.UTC));
     }
 
-    /**
-     * Reads any of the three forms a recipient must accept, and the dashes cookies use.
-     *
-     * @param nowEpochSecond what a two-digit year is near to
-     * @return seconds since 1970, empty if the text is no date
-     */
+    /** Parses the three formats that a recipient must accept, and the dashed format of cookies. @param nowEpochSecond the reference time for two-digit years @return the epoch second, or empty if the text is not a date */
     public static OptionalLong parse(String text, long nowEpochSecond) {
         for (DateTimeFormatter form :
                 List.of(IMF_FIXDATE, COOKIE, ASCTIME, rfc850(nowEpochSecond))) {
@@ -57,7 +49,7 @@ public final class HttpDate {
                 LocalDateTime time = LocalDateTime.parse(text, form);
                 return OptionalLong.of(time.toEpochSecond(ZoneOffset.UTC));
             } catch (DateTimeParseException e) {
-                // It may be in one of the other forms.
+                // Try the next format.
             }
         }
         return OptionalLong.empty();

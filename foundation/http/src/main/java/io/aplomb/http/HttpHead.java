@@ -5,21 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * The head of one HTTP/1.x message: start line and ordered fields, as offsets into a private copy
- * of its bytes (RFC 9112 sections 3 to 5). One object is filled again and again by {@link
- * HeadParser} or the {@code start} methods; nothing is allocated for a message once its arrays have
- * grown.
- *
- * <p>Confined to one thread, the event loop of its connection. Texts are byte-transparent: one char
- * 0 to 255 for each byte (ISO 8859-1).
- *
- * <p>Edits append bytes and re-point offsets. They return false, and change nothing, when the text
- * would break out of its place (CR, LF, NUL, chars above 255) or when the head would exceed {@link
- * HeadLimits#maxEncodedBytes()}; HAProxy calls that a rewrite failure. The framing facts ({@link
- * #contentLength()}, {@link #isChunked()}, {@link #hasCloseOption()} and the like) are those of the
- * message as received; edits leave them alone.
- */
+/** Mutable head of an HTTP/1.x message: the start line and ordered fields, stored as offsets into a private copy of the bytes (RFC 9112 sections 3 to 5). {@link HeadParser} and the {@code start} methods refill the same object, so a message allocates nothing once the arrays have grown. <p>Confined to the event loop of its connection. Strings are ISO 8859-1, one char per byte. <p>Edits append bytes and update offsets. They return false and change nothing if the text contains CR, LF, NUL or a char above 255, or if the head would exceed {@link HeadLimits#maxEncodedBytes()}; HAProxy calls this a rewrite failure. The framing properties ({@link #contentLength()}, {@link #isChunked()}, {@link #hasCloseOption()} and so on) describe the message as received and are not affected by edits. */
 public final class HttpHead {
     static final int CLOSE = 1;
     static final int KEEP_ALIVE = 1 << 1;
@@ -39,18 +25,18 @@ public final class HttpHead {
     final FieldList fields;
     final StartLine start;
 
-    /** What edits may make of it now. */
+    /** Current size limit for edits. */
     private int roomBytes;
 
     int facts;
 
-    /** Host fields received. */
+    /** Number of Host fields received. */
     int hosts;
 
     long contentLength;
     long tolerated;
 
-    /** A head with HAProxy's default limits. */
+    /** Creates a head with HAProxy's default limits. */
     public HttpHead() {
         this(HeadLimits.DEFAULT);
     }
@@ -67,17 +53,17 @@ public final class HttpHead {
         return fields.dialect;
     }
 
-    /** The room for a head with all edits: {@code tune.bufsize}. */
+    /** Returns the maximum size of the head including edits ({@code tune.bufsize}). */
     public int maxEncodedBytes() {
         return bytes.maxHeadBytes();
     }
 
-    /** Keeps so much of that room from the edits to come; 0 gives them all of it again. */
+    /** Lowers the size limit for later edits by the given number of bytes; 0 restores the full limit. */
     public void withhold(int takenBytes) {
         roomBytes = maxEncodedBytes() - takenBytes;
     }
 
-    /** Empties it for the next message. */
+    /** Clears the head for the next message. */
     public void reset() {
         bytes.length = 0;
         fields.clear();
@@ -88,12 +74,7 @@ public final class HttpHead {
         tolerated = 0;
     }
 
-    /**
-     * Makes it a request of the proxy's own, without fields.
-     *
-     * @throws IllegalArgumentException if the method is not a token or the target has whitespace or
-     *     control characters
-     */
+    /** Resets the head to a locally generated request without fields. @throws IllegalArgumentException if the method is not a token or the target has whitespace or control characters */
     public void startRequest(String method, String target, int minorVersion) {
         reset();
         start.beRequest(minorVersion);
@@ -102,12 +83,7 @@ public final class HttpHead {
         }
     }
 
-    /**
-     * Makes it a response of the proxy's own, without fields.
-     *
-     * @throws IllegalArgumentException if the status is not of three digits or the reason has
-     *     control characters
-     */
+    /** Resets the head to a locally generated response without fields. @throws IllegalArgumentException if the status does not have three digits or the reason has control characters */
     public void startResponse(int minorVersion, int status, String reason) {
         reset();
         start.beResponse(minorVersion);
@@ -122,25 +98,22 @@ public final class HttpHead {
         return start.isRequest;
     }
 
-    /** The minor version: 0 for HTTP/1.0, 1 for HTTP/1.1 (which is what a later 1.x counts as). */
+    /** Returns 0 for HTTP/1.0, and 1 for HTTP/1.1 or any later 1.x. */
     public int minorVersion() {
         return start.minorVersion;
     }
 
-    /**
-     * 2 for a message that came by HTTP/2, else 1. It is written as HTTP/1.x all the same, which is
-     * all this object can write.
-     */
+    /** Returns 2 for a message received over HTTP/2, otherwise 1. The head is always encoded as HTTP/1.x. */
     public int majorVersion() {
         return start.majorVersion;
     }
 
-    /** What logs and rules call the version: {@code 1.1}, {@code 2.0}. */
+    /** Returns the version as logs and rules show it, such as {@code 1.1} or {@code 2.0}. */
     public String version() {
         return start.majorVersion == 2 ? "2.0" : start.minorVersion == 0 ? "1.0" : "1.1";
     }
 
-    /** Notes that it was translated from HTTP/2. */
+    /** Marks the message as translated from HTTP/2. */
     public void cameByHttp2() {
         start.majorVersion = 2;
     }
@@ -159,27 +132,27 @@ public final class HttpHead {
                 : start.method.name();
     }
 
-    /** The target as it stands: HAProxy's {@code url}. */
+    /** Returns the current request target (HAProxy's {@code url}). */
     public String target() {
         return text(start.targetOffset, start.targetLength);
     }
 
-    /** The path, from its first slash to before the {@code ?}; empty for {@code *} and CONNECT. */
+    /** Returns the path, from the first slash up to the {@code ?}. It is empty for {@code *} and CONNECT. */
     public String path() {
         return text(start.pathOffset, start.pathLength);
     }
 
-    /** Path and query with the {@code ?} between: HAProxy's {@code pathq}. */
+    /** Returns the path and query, including the {@code ?} (HAProxy's {@code pathq}). */
     public String pathAndQuery() {
         return text(start.pathOffset, start.pathAndQueryLength());
     }
 
-    /** What follows the first {@code ?}, empty if there is none. */
+    /** Returns the text after the first {@code ?}, or an empty string. */
     public String query() {
         return text(queryOffset(), queryLength());
     }
 
-    /** The {@code host[:port]} of an absolute-form or authority-form target, else empty. */
+    /** Returns the {@code host[:port]} of an absolute-form or authority-form target, or an empty string. */
     public String authority() {
         return text(start.authorityOffset, start.authorityLength);
     }
@@ -231,9 +204,7 @@ public final class HttpHead {
                 && start.setPathAndQuery(pathAndQuery);
     }
 
-    /**
-     * Replaces what follows the {@code ?}; adds one if there was none and the text is not empty.
-     */
+    /** Replaces the query, adding a {@code ?} if there was none and the new query is not empty. */
     public boolean setQuery(String query) {
         return fits(query.length() + 1 - start.queryLength()) && start.setQuery(query);
     }
@@ -261,7 +232,7 @@ public final class HttpHead {
         return fields.count;
     }
 
-    /** Index of the first field of that name at or after an index, or -1. */
+    /** Returns the index of the first field with this name at or after {@code fromIndex}, or -1. */
     public int indexOf(FieldName name, int fromIndex) {
         return fields.indexOf(name, fromIndex);
     }
@@ -274,7 +245,7 @@ public final class HttpHead {
         return fields.indexOf(name, 0) >= 0;
     }
 
-    /** How many fields have that name. */
+    /** Returns the number of fields with this name. */
     public int count(FieldName name) {
         int count = 0;
         for (int i = fields.indexOf(name, 0); i >= 0; i = fields.indexOf(name, i + 1)) {
@@ -283,7 +254,7 @@ public final class HttpHead {
         return count;
     }
 
-    /** The name of a field as received or written. */
+    /** Returns the name of a field, in its stored case. */
     public String name(int index) {
         return text(nameOffset(index), nameLength(index));
     }
@@ -297,7 +268,7 @@ public final class HttpHead {
         return text(valueOffset(index), valueLength(index));
     }
 
-    /** The value of the first field of that name, or an empty text. */
+    /** Returns the value of the first field with this name, or an empty string. */
     public String firstValue(FieldName name) {
         int index = fields.indexOf(name, 0);
         return index < 0 ? "" : value(index);
@@ -316,16 +287,13 @@ public final class HttpHead {
         return true;
     }
 
-    /** Compares a value with a text already in lower case, ignoring ASCII case. */
+    /** Compares a field value with lower-case text, ignoring ASCII case. */
     public boolean valueEqualsIgnoreCase(int index, byte[] lowerCase) {
         return valueLength(index) == lowerCase.length
                 && Octets.equalsIgnoreCase(bytes.array, valueOffset(index), lowerCase);
     }
 
-    /**
-     * The array all offsets point into. To be read only, and only until the next edit, parse or
-     * reset, which may replace it.
-     */
+    /** Returns the array that all offsets refer to. The caller must not modify it, nor use it after the next edit, parse or reset, which may replace it. */
     public byte[] array() {
         return bytes.array;
     }
@@ -353,7 +321,7 @@ public final class HttpHead {
                 && fields.append(name, value);
     }
 
-    /** Adds a field whose name was not prepared; false also if the name is not a token. */
+    /** Adds a field by string name. Also returns false if the name is not a token. */
     public boolean add(String name, String value) {
         return FieldName.isValid(name) && add(FieldName.of(name), value);
     }
@@ -389,7 +357,7 @@ public final class HttpHead {
                 && fields.replaceValue(index, value);
     }
 
-    /** Removes all fields of that name and says how many there were. */
+    /** Removes all fields with this name and returns their number. */
     public int remove(FieldName name) {
         int removed = 0;
         for (int i = fields.indexOf(name, 0); i >= 0; i = fields.indexOf(name, i)) {
@@ -403,17 +371,13 @@ public final class HttpHead {
         fields.removeAt(index);
     }
 
-    /** Removes the wish for another protocol, as a field and as a fact. */
+    /** Removes the Upgrade field and clears the upgrade flag. */
     public void dropUpgrade() {
         remove(FieldName.UPGRADE);
         facts &= ~UPGRADE;
     }
 
-    /**
-     * Writes all field names in lower case, or as they are spelt here.
-     *
-     * @param spellings by the lower case of each
-     */
+    /** Rewrites each field name with its spelling from the map, or in lower case if it has none. @param spellings the spellings, keyed by lower-case name */
     public void respell(Map<String, String> spellings) {
         for (int i = 0; i < fields.count; i++) {
             String lower = name(i).toLowerCase(Locale.ROOT);
@@ -429,21 +393,21 @@ public final class HttpHead {
         void field(String name, String value);
     }
 
-    /** Visits each field as texts. The visitor must not edit. */
+    /** Passes each field to the visitor, which must not edit the head. */
     public void forEach(FieldVisitor visitor) {
         for (int i = 0; i < fields.count; i++) {
             visitor.field(name(i), value(i));
         }
     }
 
-    // ---- facts of the received message
+    // ---- properties of the received message
 
-    /** The length the message declares, or -1; always -1 with {@link #hasTransferEncoding()}. */
+    /** Returns the declared Content-Length, or -1. Always -1 if {@link #hasTransferEncoding()}. */
     public long contentLength() {
         return contentLength;
     }
 
-    /** Whether chunked is the last transfer coding. */
+    /** Returns whether chunked is the last transfer coding. */
     public boolean isChunked() {
         return (facts & CHUNKED) != 0;
     }
@@ -452,34 +416,32 @@ public final class HttpHead {
         return (facts & TRANSFER_ENCODING) != 0;
     }
 
-    /** Whether {@code Connection} has {@code close}. */
+    /** Returns whether {@code Connection} contains {@code close}. */
     public boolean hasCloseOption() {
         return (facts & CLOSE) != 0;
     }
 
-    /** Whether {@code Connection} has {@code keep-alive}. */
+    /** Returns whether {@code Connection} contains {@code keep-alive}. */
     public boolean hasKeepAliveOption() {
         return (facts & KEEP_ALIVE) != 0;
     }
 
-    /** Whether {@code Connection} names fields of its own, which end at the next hop. */
+    /** Returns whether {@code Connection} names additional hop-by-hop fields. */
     public boolean hasOtherConnectionOption() {
         return (facts & OTHER_OPTION) != 0;
     }
 
-    /** Whether the message asks for, or agrees to, another protocol: RFC 9110 section 7.8. */
+    /** Returns whether the message requests or accepts a protocol upgrade (RFC 9110 section 7.8). */
     public boolean isUpgrade() {
         return (facts & (UPGRADE | UPGRADE_OPTION)) == (UPGRADE | UPGRADE_OPTION);
     }
 
-    /**
-     * Whether the client waits for {@code 100 Continue}; ignored for HTTP/1.0 (RFC 9110 10.1.1).
-     */
+    /** Returns whether the client waits for {@code 100 Continue}. Always false for HTTP/1.0 (RFC 9110 section 10.1.1). */
     public boolean expectsContinue() {
         return (facts & EXPECT_100) != 0 && start.minorVersion >= 1;
     }
 
-    /** Whether the connection may carry another message after this one: RFC 9112 section 9.3. */
+    /** Returns whether the connection may carry another message after this one (RFC 9112 section 9.3). */
     public boolean isPersistent() {
         if ((facts & (CLOSE | MUST_CLOSE)) != 0) {
             return false;
@@ -487,12 +449,12 @@ public final class HttpHead {
         return start.minorVersion >= 1 || (facts & KEEP_ALIVE) != 0;
     }
 
-    /** Index of the Host field, or -1. */
+    /** Returns the index of the Host field, or -1. */
     public int hostIndex() {
         return fields.indexOf(FieldName.HOST, 0);
     }
 
-    /** The bits of the {@link Violation}s found and let pass. */
+    /** Returns the bit set of {@link Violation}s that the parser tolerated. */
     public long toleratedViolations() {
         return tolerated;
     }
@@ -503,7 +465,7 @@ public final class HttpHead {
 
     // ---- wire
 
-    /** An upper bound, near the exact value, of what {@link #encodeTo} writes. */
+    /** Returns a close upper bound on the number of bytes that {@link #encodeTo} writes. */
     public int encodedBytes() {
         return start.encodedBytes() + fields.encodedBytes + 2;
     }
@@ -530,7 +492,7 @@ public final class HttpHead {
                 : new String(bytes.array, offset, length, StandardCharsets.ISO_8859_1);
     }
 
-    /** The head as text, for messages to people. */
+    /** Returns the head as text, for diagnostics. */
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder(start.toText());

@@ -2,11 +2,7 @@ package io.aplomb.http;
 
 import java.nio.charset.StandardCharsets;
 
-/**
- * The request methods a proxy has to tell apart (RFC 9110 section 9, and PATCH of RFC 5789).
- * Methods are case-sensitive. Every other token is {@link #OTHER}; its text stays in the {@link
- * HttpHead}.
- */
+/** Request methods that the proxy distinguishes (RFC 9110 section 9; PATCH is from RFC 5789). Methods are case-sensitive. Any other token maps to {@link #OTHER}, and the {@link HttpHead} keeps its text. */
 public enum HttpMethod {
     GET(true, true),
     HEAD(true, true),
@@ -27,19 +23,17 @@ public enum HttpMethod {
         this.idempotent = idempotent;
     }
 
-    /** Whether the client asks for no change on the server: RFC 9110 section 9.2.1. */
+    /** Returns whether the method is read-only (RFC 9110 section 9.2.1). */
     public boolean isSafe() {
         return safe;
     }
 
-    /**
-     * Whether doing it twice is doing it once, so that it may be retried: RFC 9110 section 9.2.2.
-     */
+    /** Returns whether repeating the request has no additional effect, so that it may be retried (RFC 9110 section 9.2.2). */
     public boolean isIdempotent() {
         return idempotent;
     }
 
-    /** The constant for a token, {@link #OTHER} when it has none of its own. */
+    /** Returns the constant for a token, or {@link #OTHER} if there is none. */
     public static HttpMethod of(String token) {
         byte[] bytes = token.getBytes(StandardCharsets.ISO_8859_1);
         return of(bytes, 0, bytes.length);

@@ -1,20 +1,17 @@
 package io.aplomb.http;
 
-/**
- * Sizes of a message in HAProxy's internal form, HTX, which has no separators and no chunk framing.
- * They are what its logs, statistics and stick tables count in HTTP mode.
- */
+/** Size calculations for HTX, HAProxy's internal message format, which has no separators or chunk framing. HAProxy's logs, statistics and stick tables count these sizes in HTTP mode. */
 public final class HtxSizes {
-    /** The end of the fields or of the trailers. */
+    /** Size of the marker that ends the fields or the trailers. */
     public static final int END_MARK_BYTES = 1;
 
-    /** What a buffer needs for itself. */
+    /** Fixed overhead of an HTX buffer. */
     public static final int HEADER_BYTES = 48;
 
-    /** What each block needs beside its content. */
+    /** Overhead of each block. */
     public static final int DESCRIPTOR_BYTES = 8;
 
-    /** Flags and lengths that stand before the three parts of a start line. */
+    /** Size of the flags and lengths that precede the three parts of a start line. */
     private static final int START_PREFIX_BYTES = 20;
 
     /** Two spaces, or a colon and a space, and CRLF. */
@@ -33,7 +30,7 @@ public final class HtxSizes {
                 + END_MARK_BYTES;
     }
 
-    /** Of response heads as they are sent. */
+    /** Returns the HTX size of response heads given in wire format. */
     public static int ofResponseHeads(String heads) {
         return heads.lines().mapToInt(HtxSizes::ofLine).sum();
     }
@@ -45,12 +42,12 @@ public final class HtxSizes {
         return (line.startsWith("HTTP/") ? START_PREFIX_BYTES : 0) + line.length() - ": ".length();
     }
 
-    /** What a head counts as in its dialect: that, or its bytes on the wire. */
+    /** Returns the size to count for a head: its HTX size in the HAProxy dialect, otherwise its wire size. */
     public static int counted(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY ? ofHead(head) : head.encodedBytes();
     }
 
-    /** How much of {@code tune.bufsize} a head takes in its dialect. */
+    /** Returns how much of {@code tune.bufsize} a head occupies in its dialect. */
     public static int occupied(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY
                 ? HEADER_BYTES + ofHead(head) + DESCRIPTOR_BYTES * (head.fields.count + 2)

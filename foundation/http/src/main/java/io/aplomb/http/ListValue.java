@@ -3,11 +3,11 @@ package io.aplomb.http;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A field value that is a list: RFC 9110 section 5.6.1. */
+/** Parser for comma-separated field values (RFC 9110 section 5.6.1). */
 public final class ListValue {
     private ListValue() {}
 
-    /** What stands between the commas outside quotes, with its blanks; empty ones too. */
+    /** Splits a value at unquoted commas, keeping whitespace and empty elements. */
     public static List<String> elements(String value) {
         List<String> elements = new ArrayList<>();
         int start = 0;
@@ -19,7 +19,7 @@ public final class ListValue {
         return elements;
     }
 
-    /** The elements of all fields of that name, without their blanks and without empty ones. */
+    /** Returns the trimmed, non-empty elements of all fields with this name. */
     public static List<String> of(HttpHead head, FieldName name) {
         List<String> all = new ArrayList<>();
         for (int i = head.indexOf(name); i >= 0; i = head.indexOf(name, i + 1)) {
@@ -32,7 +32,7 @@ public final class ListValue {
         return all;
     }
 
-    /** Whether a field of that name lists the token, in any case and with any parameters. */
+    /** Returns whether a field with this name lists the token, ignoring case and parameters. */
     public static boolean has(HttpHead head, FieldName name, String token) {
         for (int i = head.indexOf(name); i >= 0; i = head.indexOf(name, i + 1)) {
             for (String element : elements(head.value(i))) {

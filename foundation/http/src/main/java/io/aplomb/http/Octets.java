@@ -4,26 +4,24 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Character classes of RFC 9110 and RFC 3986 as tables of 256 entries, and scans over bytes. */
+/** Lookup tables for the character classes of RFC 9110 and RFC 3986, and scans over byte arrays. */
 final class Octets {
-    /** Bytes that must exist after the data in an array given to the word-wise scans. */
+    /** Padding that the scans which read eight bytes at a time require after the data. */
     static final int SLACK = 8;
 
     static final VarHandle LONG_LE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    /** For a token character (RFC 9110 section 5.6.2) its lower case form, for others 0. */
+    /** Maps a token character (RFC 9110 section 5.6.2) to its lower-case form, and any other byte to 0. */
     static final byte[] LOWER_TOKEN = new byte[256];
 
-    /** For a token character itself, for others 0. */
+    /** Maps a token character to itself, and any other byte to 0. */
     static final byte[] TOKEN = new byte[256];
 
     /** ASCII lower case of every byte. */
     static final byte[] LOWER = new byte[256];
 
-    /**
-     * Non-zero for a byte that cannot be in a request target without further look: see constants.
-     */
+    /** Maps a byte to its {@code TARGET_*} class, which is non-zero if it needs special handling in a request target. */
     static final byte[] TARGET = new byte[256];
 
     static final byte TARGET_OK = 0;
@@ -31,7 +29,7 @@ final class Octets {
     static final byte TARGET_FRAGMENT = 2;
     static final byte TARGET_NON_ASCII = 3;
 
-    /** From here on the target cannot go on. */
+    /** This class and all higher ones end the target. */
     static final byte TARGET_SPACE = 4;
 
     static final byte TARGET_CONTROL = 5;
@@ -75,14 +73,7 @@ final class Octets {
         return b == ' ' || b == '\t';
     }
 
-    /**
-     * Index of the first control character other than HTAB in {@code [from, end)}, or {@code end}.
-     * Looks at eight bytes at a time and so may read up to {@link #SLACK} bytes after {@code end}.
-     *
-     * <p>A byte below 0x20 makes its high bit appear in {@code word - 0x20..}, a byte 0x7f in
-     * {@code (word ^ 0x7f..) - 0x01..}; borrows start only at such bytes, so the lowest hit is
-     * exact.
-     */
+    /** Returns the index of the first control character other than HTAB in {@code [from, end)}, or {@code end}. Reads eight bytes at a time, so it may read up to {@link #SLACK} bytes past {@code end}. <p>A byte below 0x20 sets its high bit in {@code word - 0x20..}, and a byte 0x7f sets it in {@code (word ^ 0x7f..) - 0x01..}. Borrows start only at such bytes, so the lowest match is exact. */
     static int findControl(byte[] bytes, int from, int end) {
         int i = from;
         while (i < end) {
@@ -104,15 +95,7 @@ final class Octets {
         return end;
     }
 
-    /**
-     * Index of the first byte in {@code [from, end)} that is no letter and no hyphen, or {@code
-     * end}: the end of most field names. Reads as {@link #findControl} does.
-     *
-     * <p>With the high bits off no sum carries into the next byte, so the high bit of {@code byte +
-     * (0x80 - bound)} says whether the byte is at or above the bound.
-     *
-     * @param lower whether the letters passed are put in lower case
-     */
+    /** Returns the index of the first byte in {@code [from, end)} that is neither a letter nor a hyphen, or {@code end}. This is the end of most field names. Reads past the end like {@link #findControl}. <p>With the high bits cleared, no sum carries into the next byte, so the high bit of {@code byte + (0x80 - bound)} shows whether the byte is at or above the bound. @param lower whether to lowercase the skipped letters in place */
     static int skipUsualName(byte[] bytes, int from, int end, boolean lower) {
         for (int i = from; i < end; i += 8) {
             long word = (long) LONG_LE.get(bytes, i);
@@ -141,7 +124,7 @@ final class Octets {
         return -1;
     }
 
-    /** Compares bytes with a text that is already in lower case, ignoring ASCII case. */
+    /** Compares bytes with lower-case text, ignoring ASCII case. */
     static boolean equalsIgnoreCase(byte[] bytes, int offset, byte[] lowerCase) {
         for (int i = 0; i < lowerCase.length; i++) {
             if (LOWER[bytes[offset + i] & 0xff] != lowerCase[i]) {
@@ -151,7 +134,7 @@ final class Octets {
         return true;
     }
 
-    /** Whether a text is a non-empty token: RFC 9110 section 5.6.2. */
+    /** Returns whether the text is a non-empty token (RFC 9110 section 5.6.2). */
     static boolean isToken(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -162,9 +145,7 @@ final class Octets {
         return !text.isEmpty();
     }
 
-    /**
-     * Whether a text may stand in a field value or reason: RFC 9110 section 5.5, one byte a char.
-     */
+    /** Returns whether ISO 8859-1 text is allowed in a field value or reason phrase (RFC 9110 section 5.5). */
     static boolean isFieldContent(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

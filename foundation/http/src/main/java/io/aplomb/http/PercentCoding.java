@@ -2,21 +2,13 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Percent-encoding of RFC 3986 section 2.1 as HAProxy's {@code url_dec} and {@code url_enc} do it.
- */
+/** Percent-encoding (RFC 3986 section 2.1), compatible with HAProxy's {@code url_dec} and {@code url_enc}. */
 public final class PercentCoding {
     private static final String DIGITS = "0123456789ABCDEF";
 
     private PercentCoding() {}
 
-    /**
-     * Decodes a text of chars 0 to 255.
-     *
-     * @param inForm whether {@code +} means a space from the start; after a {@code ?} it does
-     *     anyway
-     * @return null if a percent sign is not followed by two hexadecimal digits
-     */
+    /** Decodes ISO 8859-1 text. @param inForm whether {@code +} means a space throughout; otherwise it does only after a {@code ?} @return null if a percent sign is not followed by two hexadecimal digits */
     public static @Nullable String decode(String text, boolean inForm) {
         if (text.indexOf('%') < 0 && text.indexOf('+') < 0) {
             return text;
@@ -44,7 +36,7 @@ public final class PercentCoding {
         return out.toString();
     }
 
-    /** The octet a percent sign at an index stands for, or -1. */
+    /** Returns the byte encoded by the escape sequence at the index, or -1 if it is invalid. */
     static int octet(String text, int percentIndex) {
         if (percentIndex + 2 >= text.length()) {
             return -1;

@@ -3,11 +3,7 @@ package io.aplomb.http;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The request line or status line of one head (RFC 9112 sections 3 and 4) as offsets into its
- * {@link HeadBytes}. The target is always one run of bytes: {@code [scheme "://" authority] path
- * ["?" query]}.
- */
+/** Request line or status line of one head (RFC 9112 sections 3 and 4), stored as offsets into its {@link HeadBytes}. The target is always contiguous: {@code [scheme "://" authority] path ["?" query]}. */
 final class StartLine {
     private static final int VERSION_BYTES = 8;
     private static final byte[] VERSION_1_0 = "HTTP/1.0".getBytes(StandardCharsets.ISO_8859_1);
@@ -18,7 +14,7 @@ final class StartLine {
     int majorVersion;
     int minorVersion;
 
-    /** The received line, CRLF included, when it can be sent as it is; else rawEnd is 0. */
+    /** Range of the received line, including CRLF, if it can be forwarded unchanged; otherwise rawEnd is 0. */
     int rawStart;
 
     int rawEnd;
@@ -166,7 +162,7 @@ final class StartLine {
         return true;
     }
 
-    /** New target: old bytes before the path, a text, old bytes from an offset on. */
+    /** Builds a new target from the old bytes before the path, the text, and the old bytes from {@code keepFrom} on. */
     private boolean rebuild(String text, int keepFrom) {
         if (!bytes.reserve(targetLength + text.length())) {
             return false;
@@ -180,7 +176,7 @@ final class StartLine {
         return true;
     }
 
-    /** Points at a target that was appended and takes it apart. */
+    /** Uses the bytes appended at the offset as the target and locates its components. */
     private void point(int offset) {
         targetOffset = offset;
         targetLength = bytes.length - offset;
@@ -189,7 +185,7 @@ final class StartLine {
                 this, bytes.array, Octets.indexOf(bytes.array, offset, bytes.length, '?'));
     }
 
-    /** True for forms that have no path: authority-form and asterisk-form. */
+    /** Returns whether the target is in authority-form or asterisk-form, which have no path. */
     private boolean isPathless() {
         return pathAndQueryLength() == 0 && targetLength > 0 && !isAbsolute();
     }

@@ -7,10 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/**
- * Reads the request line (RFC 9112 section 3) and the status line (section 4). Each method returns
- * the index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}.
- */
+/** Parser for the request line (RFC 9112 section 3) and the status line (section 4). Each method returns the index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
 final class StartLineParser {
     private static final VarHandle INT_LE =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
@@ -20,7 +17,7 @@ final class StartLineParser {
     private static final int SLASH_ONE_DOT = '/' | '1' << 8 | '.' << 16;
     private static final int SLASH_TWO_DOT = '/' | '2' << 8 | '.' << 16;
 
-    /** Stands for HTTP/2.0, which is treated as 1.1 where it may come at all. */
+    /** Marker for HTTP/2.0, which is treated as 1.1 where it is allowed. */
     private static final int SECOND_VERSION = 20;
 
     private static final int LOW_THREE_BYTES = 0xffffff;
@@ -89,7 +86,7 @@ final class StartLineParser {
         return at;
     }
 
-    /** Index of the space or line end after the target. */
+    /** Returns the index of the space or line end after the target. */
     private int parseTarget(HttpHead head, byte[] bytes, int from, int end) {
         int queryMark = -1;
         int at = from;
@@ -125,7 +122,7 @@ final class StartLineParser {
         return at;
     }
 
-    /** HTTP/0.9, which HAProxy turns into HTTP/1.0 when told to accept it. */
+    /** Parses an HTTP/0.9 request, which HAProxy converts to HTTP/1.0 if configured to accept it. */
     private int withoutVersion(HttpHead head, byte[] bytes, int at, int end) {
         if (parser.refuses(Violation.VERSION_MISSING, head)) {
             return FAILED;
@@ -144,10 +141,7 @@ final class StartLineParser {
         return parseLineEnd(head, bytes, at + VERSION_BYTES, end, exact && minor <= 1);
     }
 
-    /**
-     * The minor version, {@link #SECOND_VERSION}, {@link HeadParser#MORE} or {@link
-     * HeadParser#FAILED}.
-     */
+    /** Returns the minor version, {@link #SECOND_VERSION}, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
     private int parseVersion(byte[] bytes, int at, int end) {
         if (at + VERSION_BYTES >= end) {
             boolean lineEnded = Octets.indexOf(bytes, at, end, '\n') >= 0;

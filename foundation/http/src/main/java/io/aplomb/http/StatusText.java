@@ -1,13 +1,10 @@
 package io.aplomb.http;
 
-/**
- * The reason phrase HAProxy 2.6 gives each status, read off its own answers; they differ in places
- * from RFC 9110 section 15, and logs and scripts of users match them.
- */
+/** Reason phrases of HAProxy 2.6, as observed in its responses. Some differ from RFC 9110 section 15, but users' logs and scripts depend on them. */
 public final class StatusText {
     private StatusText() {}
 
-    /** The phrase of a status, or the name of its class if it has none of its own. */
+    /** Returns the phrase for a status, or the name of its class if it has none. */
     public static String of(int status) {
         return switch (status / 100) {
             case 1 -> informational(status);

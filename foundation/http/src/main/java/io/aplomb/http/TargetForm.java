@@ -2,21 +2,13 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The four forms of a request target (RFC 9112 section 3.2) and what is wrong with an authority
- * (RFC 3986 section 3.2).
- */
+/** Parsing of the four request-target forms (RFC 9112 section 3.2) and validation of authorities (RFC 3986 section 3.2). */
 final class TargetForm {
     private static final int MAX_PORT = 65535;
 
     private TargetForm() {}
 
-    /**
-     * Finds authority, path and query of the target a start line points at.
-     *
-     * @param queryMark index of the first {@code ?} in it, or -1
-     * @return whether it has one of the four forms
-     */
+    /** Locates the authority, path and query in the target of a start line. @param queryMark the index of the first {@code ?} in the target, or -1 @return whether the target has one of the four forms */
     static boolean locate(StartLine line, byte[] bytes, int queryMark) {
         int offset = line.targetOffset;
         int end = offset + line.targetLength;
@@ -73,7 +65,7 @@ final class TargetForm {
         return true;
     }
 
-    /** Index after the last {@code @} of an authority, or its start: RFC 3986 section 3.2.1. */
+    /** Returns the index after the last {@code @} of an authority, or its start (RFC 3986 section 3.2.1). */
     static int hostStart(byte[] bytes, int from, int end) {
         for (int i = end - 1; i >= from; i--) {
             if (bytes[i] == '@') {
@@ -83,7 +75,7 @@ final class TargetForm {
         return from;
     }
 
-    /** Index of the colon before the port in {@code host[:port]}, or its end. */
+    /** Returns the index of the port's colon in {@code host[:port]}, or {@code end} if there is none. */
     static int portColon(byte[] bytes, int from, int end) {
         int i = end;
         while (i > from && Octets.isDigit(bytes[i - 1])) {
@@ -92,9 +84,7 @@ final class TargetForm {
         return i > from && bytes[i - 1] == ':' ? i - 1 : end;
     }
 
-    /**
-     * Whether bytes are {@code uri-host [":" port]}: RFC 9110 section 7.2. An empty one is valid.
-     */
+    /** Returns whether the range is empty or matches {@code uri-host [":" port]} (RFC 9110 section 7.2). */
     static boolean isHostAndPort(byte[] bytes, int from, int end) {
         int hostEnd = portColon(bytes, from, end);
         if (hostEnd < end && port(bytes, hostEnd + 1, end) > MAX_PORT) {
@@ -125,7 +115,7 @@ final class TargetForm {
         return true;
     }
 
-    /** The number, or more than any port if it has too many digits; 0 for none. */
+    /** Parses a port. Returns 0 for an empty range, and a value above 65535 for a port that is too large. */
     private static int port(byte[] bytes, int from, int end) {
         int port = 0;
         for (int i = from; i < end && port <= MAX_PORT; i++) {
@@ -134,11 +124,7 @@ final class TargetForm {
         return port;
     }
 
-    /**
-     * Checks authority against Host at the end of a request's head.
-     *
-     * @return what is wrong in the target itself, or null
-     */
+    /** Validates the authority of the request target. @return the violation, or null */
     static @Nullable Violation checkAuthority(StartLine line, byte[] bytes) {
         int from = line.authorityOffset;
         int end = from + line.authorityLength;
@@ -152,7 +138,7 @@ final class TargetForm {
         return host > from ? Violation.AUTHORITY_USERINFO : null;
     }
 
-    /** Whether the target's authority and the Host value name the same host and port. */
+    /** Returns whether the target's authority and the Host value have the same host and port. */
     static boolean namesSameHost(StartLine line, byte[] bytes, int hostFrom, int hostEnd) {
         int end = line.authorityOffset + line.authorityLength;
         int from = hostStart(bytes, line.authorityOffset, end);
@@ -177,7 +163,7 @@ final class TargetForm {
 
     private static int defaultPort(StartLine line, byte[] bytes) {
         if (line.method == HttpMethod.CONNECT) {
-            // CONNECT has no scheme; HAProxy lets Host leave out either well-known port.
+            // CONNECT has no scheme; HAProxy allows Host to omit port 80 or 443.
             int end = line.authorityOffset + line.authorityLength;
             int colon = portColon(bytes, line.authorityOffset, end);
             int port = port(bytes, colon + 1, end);

@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 
-/** The handshakes that change a connection's protocol: RFC 9110 section 7.8, RFC 6455 section 4. */
+/** Protocol upgrade handshakes (RFC 9110 section 7.8, RFC 6455 section 4). */
 public final class Upgrades {
     public static final FieldName WEBSOCKET_KEY = FieldName.of("sec-websocket-key");
     private static final FieldName WEBSOCKET_ACCEPT = FieldName.of("sec-websocket-accept");
@@ -20,17 +20,17 @@ public final class Upgrades {
 
     private Upgrades() {}
 
-    /** Whether it asks for a WebSocket, or agrees to one. */
+    /** Returns whether the message requests or accepts a WebSocket upgrade. */
     public static boolean isWebSocket(HttpHead head) {
         return head.isUpgrade() && ListValue.has(head, FieldName.UPGRADE, "websocket");
     }
 
-    /** Whether it names HTTP/2 in clear text, whose tunnel would carry requests past all rules. */
+    /** Returns whether the message lists cleartext HTTP/2, whose tunnel would let requests bypass all rules. */
     private static boolean isH2c(HttpHead head) {
         return ListValue.has(head, FieldName.UPGRADE, "h2c");
     }
 
-    /** Takes {@code h2c} out of the protocols that a request offers; false if none is left. */
+    /** Removes {@code h2c} from the protocols that a request offers. Returns false if none remains. */
     public static boolean withholdH2c(HttpHead request) {
         if (isH2c(request)) {
             List<String> others =
@@ -45,12 +45,12 @@ public final class Upgrades {
         return request.contains(FieldName.UPGRADE);
     }
 
-    /** The protocol that a request likes best: HTTP/2 can name only one. */
+    /** Returns the request's first-choice protocol, since HTTP/2 can name only one. */
     public static String protocol(HttpHead request) {
         return ListValue.elements(request.firstValue(FieldName.UPGRADE)).getFirst().strip();
     }
 
-    /** Whether a response 101 answers this request. */
+    /** Returns whether a 101 response validly accepts this request's upgrade. */
     public static boolean isAgreed(HttpHead request, HttpHead response) {
         if (isH2c(response)) {
             return false;
@@ -58,31 +58,30 @@ public final class Upgrades {
         if (!isWebSocket(request) || (request.majorVersion() == 2 && lacksKey(request))) {
             return request.isUpgrade() && response.isUpgrade();
         }
-        // A client of HTTP/2 has not chosen the key, and cannot verify the answer.
+        // An HTTP/2 client did not choose the key and cannot verify the response, so the proxy
+        // does.
         return request.majorVersion() == 2
                 ? accepts(response, request.firstValue(WEBSOCKET_KEY))
                 : response.contains(WEBSOCKET_ACCEPT);
     }
 
-    /** Whether a response has the answer to a WebSocket's key. */
+    /** Returns whether the response has the correct Sec-WebSocket-Accept for the key. */
     public static boolean accepts(HttpHead response, String key) {
         return response.firstValue(WEBSOCKET_ACCEPT).equals(acceptOf(key));
     }
 
-    /**
-     * Whether it asks for a WebSocket without the key that HTTP/1.1 needs and HTTP/2 does without.
-     */
+    /** Returns whether this is a WebSocket request without a key, which HTTP/1.1 requires and HTTP/2 omits. */
     public static boolean lacksKey(HttpHead request) {
         return isWebSocket(request) && !request.contains(WEBSOCKET_KEY);
     }
 
-    /** A WebSocket key made of 128 random bits. */
+    /** Encodes 128 random bits as a WebSocket key. */
     public static String keyOf(long high, long low) {
         return Base64.getEncoder()
                 .encodeToString(ByteBuffer.allocate(KEY_BYTES).putLong(high).putLong(low).array());
     }
 
-    /** What a server answers to a WebSocket key. */
+    /** Returns the Sec-WebSocket-Accept value for a key. */
     public static String acceptOf(String key) {
         try {
             byte[] digest =

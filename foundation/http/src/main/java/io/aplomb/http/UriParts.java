@@ -1,19 +1,9 @@
 package io.aplomb.http;
 
-/**
- * A request target or URI reference taken apart (RFC 9112 section 3.2, RFC 3986 section 3), for
- * configuration texts and redirects; a received target is already taken apart in its {@link
- * HttpHead}.
- *
- * @param scheme without {@code ://}, empty if the target has none
- * @param authority {@code host[:port]} of an absolute target, else empty
- * @param path from the first slash to before the {@code ?}; {@code *} for the asterisk-form
- * @param query what follows the {@code ?}
- * @param hasQuery whether there is a {@code ?}
- */
+/** Components of a request target or URI reference (RFC 9112 section 3.2, RFC 3986 section 3), for configuration values and redirects. For a received target, use {@link HttpHead}. @param scheme the scheme without {@code ://}, or empty @param authority the {@code host[:port]} of an absolute target, or empty @param path the text from the first slash up to the {@code ?}; {@code *} for the asterisk-form @param query the text after the {@code ?} @param hasQuery whether there is a {@code ?} */
 public record UriParts(
         String scheme, String authority, String path, String query, boolean hasQuery) {
-    /** Takes a target apart. Never fails: what has neither scheme nor slash is a path. */
+    /** Splits a target. Never fails: text without a scheme is treated as a path. */
     public static UriParts parse(String target) {
         int mark = target.indexOf('?');
         String beforeQuery = mark < 0 ? target : target.substring(0, mark);

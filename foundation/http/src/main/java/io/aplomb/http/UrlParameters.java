@@ -2,24 +2,17 @@ package io.aplomb.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** Parameters in a target as HAProxy's {@code url_param} sees them: manual section 7.3.6. */
+/** Lookup of URL parameters, compatible with HAProxy's {@code url_param} (manual section 7.3.6). */
 public final class UrlParameters {
     private UrlParameters() {}
 
-    /**
-     * The raw value of a parameter.
-     *
-     * @param pathAndQuery where to look; parameters begin after the first delimiter in it
-     * @param delimiter what begins them, {@code ?} unless the configuration says otherwise; between
-     *     them stand {@code &}, {@code ;} or the delimiter
-     * @return null if there is none of that name; names are case-sensitive
-     */
+    /** Returns the undecoded value of a parameter. Names are case-sensitive. @param pathAndQuery the text to search; parameters start after the first delimiter @param delimiter the character that starts the parameters, {@code ?} by default; {@code &}, {@code ;} or this character separates them @return null if the parameter is absent */
     public static @Nullable String first(String pathAndQuery, String name, char delimiter) {
         int begin = pathAndQuery.indexOf(delimiter);
         return begin < 0 ? null : firstIn(pathAndQuery, begin + 1, name, delimiter);
     }
 
-    /** The raw value of a parameter in a form body or a bare query; null if there is none. */
+    /** Returns the undecoded value of a parameter in a form body or bare query, or null. */
     public static @Nullable String firstInQuery(String query, String name) {
         return firstIn(query, 0, name, '&');
     }

@@ -1,11 +1,6 @@
 package io.aplomb.http;
 
-/**
- * The compliance table: everything a message can do wrong, with the section it violates, one
- * sentence, and what each {@link Compliance} mode does about it. A refused request is answered with
- * {@link #status()} and its connection closed; a refused response makes the proxy answer 502 (RFC
- * 9112 section 9.2 and 11.2).
- */
+/** Protocol violations, each with its RFC section, a description, and its treatment in each {@link Compliance} mode. The proxy answers a rejected request with {@link #status()} and closes the connection. It replaces a rejected response with a 502 (RFC 9112 sections 9.2 and 11.2). */
 public enum Violation {
     // Start line of a request.
     METHOD_INVALID(Where.REQUEST, "RFC 9112 3.1", "The method is not a token.", Rule.NEVER),
@@ -51,7 +46,7 @@ public enum Violation {
             "The client speaks HTTP/2 where HTTP/1.1 is expected.",
             Rule.NEVER),
 
-    // Start line of both.
+    // Start line of requests and responses.
     VERSION_INVALID(
             Where.BOTH, "RFC 9112 2.3", "The version is not HTTP/ digit . digit.", Rule.NEVER),
     VERSION_UNSUPPORTED(Where.BOTH, "RFC 9110 2.5", "The major version is not 1.", Rule.NEVER),
@@ -84,19 +79,19 @@ public enum Violation {
     BARE_LF_IN_RESPONSE(
             Where.RESPONSE,
             "RFC 9112 2.2",
-            "A line ends with LF without CR before it; sent on with both.",
+            "A line ends with LF without CR before it; forwarded with CRLF.",
             Rule.ALWAYS),
     BARE_CR(Where.BOTH, "RFC 9112 2.2", "A CR is not followed by LF.", Rule.NEVER),
     WHITESPACE_BEFORE_FIRST_FIELD(
             Where.BOTH,
             "RFC 9112 2.2",
-            "Whitespace stands between the start line and the first field.",
+            "Whitespace appears between the start line and the first field.",
             Rule.NEVER),
     FIELD_NAME_EMPTY(Where.BOTH, "RFC 9112 5.1", "A field has no name.", Rule.NEVER),
     FIELD_NAME_INVALID(
             Where.BOTH,
             "RFC 9110 5.1",
-            "A field name has a character that no token has.",
+            "A field name has a non-token character.",
             Rule.RELAXED),
     FIELD_NAME_CONTROL_CHARACTER(
             Where.BOTH, "RFC 9110 5.1", "A field name has a control character.", Rule.NEVER),
@@ -104,7 +99,7 @@ public enum Violation {
     SPACE_BEFORE_COLON(
             Where.BOTH,
             "RFC 9112 5.1",
-            "Whitespace stands between a field name and its colon.",
+            "Whitespace appears between a field name and its colon.",
             Rule.NEVER),
     FIELD_VALUE_NUL(Where.BOTH, "RFC 9110 5.5", "A field value has a NUL byte.", Rule.NEVER),
     FIELD_VALUE_CONTROL_CHARACTER(
@@ -117,7 +112,7 @@ public enum Violation {
     OBS_FOLD_IN_RESPONSE(
             Where.RESPONSE,
             "RFC 9112 5.2",
-            "A field value continues on the next line; sent on as one line.",
+            "A field value continues on the next line; forwarded as one line.",
             Rule.ALWAYS),
     OBS_FOLD_IN_FRAMING_FIELD(
             Where.BOTH,
@@ -141,7 +136,7 @@ public enum Violation {
     HOST_REPEATED(
             Where.REQUEST,
             "RFC 9112 3.2",
-            "The Host field is there twice with the same value.",
+            "The Host field is repeated with the same value.",
             Rule.UNAMBIGUOUS),
     HOST_CONFLICT(
             Where.REQUEST, "RFC 9112 3.2", "Two Host fields have different values.", Rule.NEVER),
@@ -160,12 +155,12 @@ public enum Violation {
     CONTENT_LENGTH_REPEATED_IN_REQUEST(
             Where.REQUEST,
             "RFC 9112 6.3",
-            "The Content-Length is there more than once with the same value.",
+            "The Content-Length is repeated with the same value.",
             Rule.RELAXED),
     CONTENT_LENGTH_REPEATED_IN_RESPONSE(
             Where.RESPONSE,
             "RFC 9112 6.3",
-            "The Content-Length is there more than once with the same value; reduced to one.",
+            "The Content-Length is repeated with the same value; reduced to one.",
             Rule.ALWAYS),
     CONTENT_LENGTH_CONFLICT(
             Where.BOTH, "RFC 9112 6.3", "Two Content-Length values differ.", Rule.NEVER),
@@ -202,7 +197,7 @@ public enum Violation {
     CHUNK_SIZE_INVALID(
             Where.BOTH, "RFC 9112 7.1", "A chunk size is not a hexadecimal number.", Rule.NEVER),
     CHUNK_SIZE_TOO_LARGE(
-            Where.BOTH, "RFC 9112 7.1", "A chunk size is beyond any limit.", Rule.NEVER),
+            Where.BOTH, "RFC 9112 7.1", "A chunk size is too large.", Rule.NEVER),
     CHUNK_SIZE_TRAILING_SPACE(
             Where.BOTH,
             "RFC 9112 7.1",
@@ -229,14 +224,14 @@ public enum Violation {
     TRAILERS_TOO_LARGE(
             Where.BOTH, "RFC 9110 5.4", "The trailers are longer than allowed.", Rule.NEVER);
 
-    /** Which messages a row is about. */
+    /** Kind of message to which a violation applies. */
     public enum Where {
         REQUEST,
         RESPONSE,
         BOTH
     }
 
-    /** In which modes a row is let pass. */
+    /** Modes in which a violation is tolerated. */
     public enum Rule {
         /** Refused in every mode. */
         NEVER,
@@ -244,7 +239,7 @@ public enum Violation {
         RELAXED,
         /** As {@link #RELAXED}, and always tolerated in {@link Dialect#HAPROXY}. */
         UNAMBIGUOUS,
-        /** Tolerated in every mode, repaired where the sentence says so. */
+        /** Tolerated in every mode, and repaired if the description says so. */
         ALWAYS
     }
 
@@ -272,12 +267,12 @@ public enum Violation {
         return where;
     }
 
-    /** The section violated, like {@code RFC 9112 6.3}. */
+    /** Returns the violated section, such as {@code RFC 9112 6.3}. */
     public String section() {
         return section;
     }
 
-    /** What is wrong, as one English sentence. */
+    /** Returns a one-sentence English description. */
     public String sentence() {
         return sentence;
     }
@@ -286,7 +281,7 @@ public enum Violation {
         return rule;
     }
 
-    /** The status a refused request is answered with. A refused response is always a 502. */
+    /** Returns the status for a rejected request. A rejected response always results in a 502. */
     public int status() {
         return status;
     }
@@ -303,7 +298,7 @@ public enum Violation {
         return isRefusedBy(compliance) && (rule != Rule.UNAMBIGUOUS || dialect == Dialect.RFC);
     }
 
-    /** One bit for each row, for {@link HttpHead#toleratedViolations()}. */
+    /** Returns this violation's bit in {@link HttpHead#toleratedViolations()}. */
     public long bit() {
         return 1L << ordinal();
     }

@@ -29,7 +29,7 @@ class ChunkedDecoderTest {
         assertThat(decoder.payloadBytes()).isEqualTo(6);
     }
 
-    /** A random body, cut at random places, against the payload it was made of. */
+    /** Decodes a random body, split at random offsets, and compares it with the original payload. */
     @Test
     void randomBody_inRandomPieces_givesItsPayload() {
         for (int seed = 0; seed < ROUNDS; seed++) {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The page of docs/ that shows users the table {@link Violation}. */
+/** Checks the page in docs/ that is generated from {@link Violation}. */
 class CompliancePageTest {
     private static final String INTRODUCTION =
             """

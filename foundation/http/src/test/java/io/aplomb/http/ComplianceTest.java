@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every row of {@link Violation} has messages, and each does in each mode what its row says. */
+/** Checks that every {@link Violation} has sample messages, and that each mode treats them as specified. */
 class ComplianceTest {
-    /** Longer messages are cut at some places only. */
+    /** Longer messages are split only at selected offsets. */
     private static final int CUT_EVERYWHERE_BYTES = 200;
 
-    /** What came of a message: a refusal, or what was tolerated. */
+    /** Result of parsing a message: the rejection, or the tolerated violations. */
     private record Outcome(@Nullable Violation refusal, long tolerated, String encoded) {}
 
     static List<Row> violations() {
@@ -163,7 +163,7 @@ class ComplianceTest {
         assertThat(kind).isEqualTo(BodyKind.valueOf(row.second()));
     }
 
-    /** What is passed on must be read by the next hop as it was read here. */
+    /** The next hop must parse a forwarded message exactly as the proxy did. */
     @ParameterizedTest
     @MethodSource("accepted")
     void message_accepted_isEncodedToTheSameMessage(Row row) {
@@ -175,9 +175,7 @@ class ComplianceTest {
         assertSameAtEveryCut(row.first(), Compliance.STRICT, row.message());
     }
 
-    /**
-     * What the relaxed mode lets pass leaves the proxy in a form the strict mode accepts or names.
-     */
+    /** A message that relaxed mode tolerates is forwarded in a form that strict mode accepts or rejects by name. */
     @ParameterizedTest
     @MethodSource("violations")
     void message_tolerated_isEncodedStably(Row row) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FramingTest {
     private final HttpHead head = new HttpHead();
 
-    /** The rules of RFC 9112 section 6.3 that depend on more than the message itself. */
+    /** Covers the rules of RFC 9112 section 6.3 that depend on more than the message itself. */
     @ParameterizedTest
     @CsvSource({
         "HEAD,    200, Content-Length: 5,            NONE",

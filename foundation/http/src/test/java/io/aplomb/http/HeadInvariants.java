@@ -7,9 +7,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 
-/** What holds for any bytes given to the parsers, whoever made them up. */
+/** Invariants that the parsers must satisfy for any input. */
 final class HeadInvariants {
-    /** Room for the line ends and spaces an encoded head may have gained. */
+    /** Leaves room for the line ends and spaces that encoding may add. */
     private static final HeadLimits REREAD_LIMITS = new HeadLimits(65536, 1024, 101);
 
     private final boolean request;
@@ -51,7 +51,7 @@ final class HeadInvariants {
             second = parser.parse(in, other);
         }
         if (second == Result.NEED_MORE && result == Result.ERROR) {
-            // A line that came in pieces is judged at its end.
+            // A line that arrives in pieces is validated only at its end.
             in.writeByte('\n');
             second = parser.parse(in, other);
         }
@@ -90,7 +90,7 @@ final class HeadInvariants {
         }
     }
 
-    /** The next hop, reading what is passed on, must see the same message. */
+    /** Checks that the next hop would parse the forwarded head as the same message. */
     private void checkReread() {
         byte[] wire = encoded(head);
         assertThat(head.encodedBytes()).isGreaterThanOrEqualTo(wire.length);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Messages of the tables, spoilt at random by a seed, against {@link HeadInvariants}. */
+/** Checks {@link HeadInvariants} on seeded random mutations of the sample messages. */
 class HeadMutationTest {
     private static final int ROUNDS = 20_000;
     private static final int MAX_MESSAGE_BYTES = 400;

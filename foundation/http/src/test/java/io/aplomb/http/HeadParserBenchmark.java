@@ -5,14 +5,11 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Prints nanoseconds of CPU and allocated bytes for parsing a head, and for passing it on with the
- * edits a proxy makes. A sanity check for one machine, not a measurement to compare machines with.
- */
+/** Benchmark that prints the CPU time and allocation for parsing a head, and for forwarding it with typical proxy edits. A sanity check for one machine, not suitable for comparing machines. */
 final class HeadParserBenchmark {
     private static final int WARM_UP = 200_000;
 
-    /** The best of many bursts: neighbours on a busy machine slow some of them down. */
+    /** The best of many bursts is reported, because other processes slow some of them down. */
     private static final int BURSTS = 100;
 
     private static final int BURST_RUNS = 5_000;

@@ -11,7 +11,7 @@ class HttpDateTest {
     private static final long EXAMPLE_SECOND = 784111777;
     private static final long LAST_SECOND = 253402300799L;
 
-    /** The examples of RFC 9110 section 5.6.7, and the form of cookies. */
+    /** Uses the examples of RFC 9110 section 5.6.7, and the cookie date format. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -243,7 +243,7 @@ class HttpHeadTest {
         assertThat(head.array().length).isLessThan(1 << 18);
     }
 
-    /** Random edits of fields against a list of texts. */
+    /** Compares random field edits with a reference list of strings. */
     @Test
     void randomEdits_matchAReferenceList() {
         for (int seed = 0; seed < ROUNDS; seed++) {

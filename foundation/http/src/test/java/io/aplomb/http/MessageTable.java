@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Reads the tables of messages beside the tests, whose notation their first lines explain. */
+/** Reader for the message tables in the test resources. The first lines of each table explain its notation. */
 final class MessageTable {
-    /** Three cells; the message is ready to be sent. */
+    /** One row of three cells, with the message in wire format. */
     record Row(String first, String second, String message) {
         @Override
         public String toString() {
@@ -65,7 +65,7 @@ final class MessageTable {
         return out.toString();
     }
 
-    /** Appends what an escape stands for and gives the index of its last character. */
+    /** Appends a decoded escape and returns the index of its last character. */
     private static int appendEscape(StringBuilder out, String cell, int at) {
         switch (cell.charAt(at)) {
             case 'r' -> out.append('\r');

@@ -14,12 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Unix stream sockets with names in the abstract name space (unix(7)).
- *
- * <p>A name here takes all of {@code sun_path}, filled up with zeros: that is what HAProxy's {@code
- * abns@} binds and connects to, and neither the JDK nor Netty can name it. Any thread.
- */
+/** Unix stream sockets in the abstract namespace (unix(7)). <p>Names are zero-padded to the full length of {@code sun_path}, as with HAProxy's {@code abns@}. Neither the JDK nor Netty supports such addresses. Thread-safe. */
 public final class AbstractSockets {
 
     private static final int AF_UNIX = 1;
@@ -27,7 +22,7 @@ public final class AbstractSockets {
     private static final int SOCK_NONBLOCK = 04000;
     private static final int SOCK_CLOEXEC = 02000000;
 
-    /** {@code sizeof(struct sockaddr_un)}: the family, then 108 octets of {@code sun_path}. */
+    /** {@code sizeof(struct sockaddr_un)}: the family plus 108 bytes of {@code sun_path}. */
     private static final int SOCKADDR_BYTES = 110;
 
     private static final int NAME_OFFSET = 3;
@@ -38,7 +33,7 @@ public final class AbstractSockets {
 
     private AbstractSockets() {}
 
-    /** A new socket that listens on that name, non-blocking and closed at exec. */
+    /** Returns a new non-blocking, close-on-exec socket that listens on the name. */
     public static int listen(String name, int backlog) throws SystemCallException {
         int fd = opened("bind", BIND, name);
         try {
@@ -50,12 +45,7 @@ public final class AbstractSockets {
         }
     }
 
-    /**
-     * A new socket connected to that name, non-blocking and closed at exec. Does not wait: for unix
-     * sockets a connection is there or refused at once.
-     *
-     * @throws SystemCallException with EAGAIN when the other end has no place in its queue
-     */
+    /** Returns a new non-blocking, close-on-exec socket connected to the name. Does not block, because a unix socket connects or fails immediately. @throws SystemCallException with EAGAIN if the listener's backlog is full */
     public static int connect(String name) throws SystemCallException {
         return opened("connect", CONNECT, name);
     }

@@ -11,19 +11,16 @@ import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Users and groups by name, from wherever this machine has them (getpwnam(3), getgrnam(3)). From
- * any thread; may wait for a directory server.
- */
+/** Lookup of users and groups by name through getpwnam(3) and getgrnam(3). Thread-safe. Calls may block on a directory server. */
 public final class Accounts {
 
-    /** getpwnam(3) asks for as much; longer lists of members of a group are no error here. */
+    /** Size of the buffer for an entry's strings, including a group's member list (getpwnam(3)). */
     private static final int BUFFER_BYTES = 64 * 1024;
 
-    /** More than the 48 bytes of {@code struct passwd} and the 32 of {@code struct group}. */
+    /** Large enough for {@code struct passwd} (48 bytes) and {@code struct group} (32 bytes). */
     private static final int ENTRY_BYTES = 64;
 
-    // Offsets, after two pointers.
+    // Field offsets. Both structs start with two pointers.
     private static final int PW_UID = 16;
     private static final int PW_GID = 20;
     private static final int GR_GID = 16;
@@ -35,14 +32,10 @@ public final class Accounts {
 
     private Accounts() {}
 
-    /**
-     * Numbers of a user.
-     *
-     * @param group of the user's own group, which may have another name
-     */
+    /** Numeric IDs of a user. @param group ID of the user's primary group, whose name may differ from the user's */
     public record User(int id, int group) {}
 
-    /** A user; empty when there is none of that name, or nobody can tell. */
+    /** Returns the user, or empty if it does not exist or the lookup fails. */
     public static Optional<User> user(String name) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment entry = arena.allocate(ENTRY_BYTES, Long.BYTES);
@@ -53,7 +46,7 @@ public final class Accounts {
         }
     }
 
-    /** The number of a group; empty as in {@link #user}. */
+    /** Returns the group ID, or empty if the group does not exist or the lookup fails. */
     public static OptionalInt group(String name) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment entry = arena.allocate(ENTRY_BYTES, Long.BYTES);

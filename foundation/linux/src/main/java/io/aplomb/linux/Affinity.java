@@ -10,7 +10,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.BitSet;
 import java.util.Set;
 
-/** The processors on which a thread may run (sched_setaffinity(2)). */
+/** CPU affinity of the calling thread (sched_setaffinity(2)). */
 public final class Affinity {
 
     /** {@code sizeof(cpu_set_t)}. */
@@ -24,7 +24,7 @@ public final class Affinity {
 
     private Affinity() {}
 
-    /** Those of the calling platform thread. */
+    /** Returns the CPUs on which the calling platform thread may run. */
     public static Set<Integer> get() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment mask = arena.allocate(SET_BYTES, Long.BYTES);
@@ -37,11 +37,7 @@ public final class Affinity {
         }
     }
 
-    /**
-     * Binds the calling platform thread.
-     *
-     * @throws SystemCallException EINVAL when it may have none of them
-     */
+    /** Binds the calling platform thread to the CPUs. @throws SystemCallException with EINVAL if none of them is permitted */
     public static void set(Set<Integer> processors) throws SystemCallException {
         BitSet bits = new BitSet();
         processors.forEach(bits::set);

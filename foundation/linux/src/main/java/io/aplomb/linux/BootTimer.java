@@ -9,13 +9,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/**
- * A timer by the clock that goes on while the machine sleeps (CLOCK_BOOTTIME, timerfd_create(2)):
- * what was due meanwhile is due at once when it wakes, where {@link System#nanoTime} would count
- * the rest of the wait from there.
- *
- * <p>For one thread but for {@link #nowNs}.
- */
+/** Timer based on CLOCK_BOOTTIME, which keeps running during suspend (timerfd_create(2)). A deadline that passes during suspend expires immediately on resume, whereas a wait based on {@link System#nanoTime} would still run for its remaining time. <p>Not thread-safe, except for {@link #nowNs}. */
 public final class BootTimer implements Closeable {
 
     private static final int CLOCK_BOOTTIME = 7;
@@ -39,7 +33,7 @@ public final class BootTimer implements Closeable {
         this.fd = fd;
     }
 
-    /** Makes one that is not set. */
+    /** Creates a disarmed timer. */
     public static BootTimer open() throws SystemCallException {
         return new BootTimer(
                 Libc.call(
@@ -52,7 +46,7 @@ public final class BootTimer implements Closeable {
                                                 TFD_NONBLOCK | TFD_CLOEXEC)));
     }
 
-    /** The time since the machine started, sleep included, in nanoseconds. From any thread. */
+    /** Returns the nanoseconds since boot, including suspended time. Thread-safe. */
     public static long nowNs() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment time = arena.allocate(JAVA_LONG, 2);
@@ -65,22 +59,18 @@ public final class BootTimer implements Closeable {
         }
     }
 
-    /** For {@link Poller}: has input from the time that was set on. */
+    /** Returns the descriptor for {@link Poller}. It becomes readable when the timer expires. */
     public int fd() {
         return fd;
     }
 
-    /**
-     * Sets it, in place of what was set.
-     *
-     * @param atNs by {@link #nowNs}; what is past is due at once; {@link Long#MAX_VALUE} for never
-     */
+    /** Arms the timer, replacing the previous deadline. @param atNs deadline on the {@link #nowNs} clock; a past deadline expires immediately and {@link Long#MAX_VALUE} disarms the timer */
     public void set(long atNs) throws SystemCallException {
         if (atNs == setNs) {
             return;
         }
         setNs = atNs;
-        // All zero switches a timer off; nothing is due at the very start of a machine.
+        // A value of zero would disarm the timer, so the earliest deadline is 1 ns after boot.
         long due = atNs == Long.MAX_VALUE ? 0 : Math.max(1, atNs);
         int _ =
                 Libc.call(
@@ -99,7 +89,7 @@ public final class BootTimer implements Closeable {
                         });
     }
 
-    /** Takes note that it was due; it is not set any more. */
+    /** Consumes the expiration and leaves the timer disarmed. */
     public void acknowledge() throws SystemCallException {
         setNs = Long.MAX_VALUE;
         byte[] _ = Descriptors.read(fd, EXPIRATIONS_BYTES);
@@ -110,7 +100,7 @@ public final class BootTimer implements Closeable {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         }
     }

@@ -10,12 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A classic BPF program, which the kernel runs on what a socket would receive (bpf of the kernel's
- * Documentation/networking/filter.rst).
- *
- * @param steps in order; jumps count the steps to skip
- */
+/** Classic BPF program that the kernel runs to filter a socket's incoming packets (Linux Documentation/networking/filter.rst). @param steps the instructions in order; a jump offset is the number of instructions to skip */
 public record BpfProgram(List<Step> steps) {
 
     static final int SOL_SOCKET = 1;
@@ -35,20 +30,19 @@ public record BpfProgram(List<Step> steps) {
     private static final int RETURN = 0x06;
     private static final int WHOLE_PACKET = 0x0004_0000;
 
-    /** A copy is kept. */
     public BpfProgram {
         steps = List.copyOf(steps);
     }
 
-    /** {@code struct sock_filter}. */
+    /** One instruction: {@code struct sock_filter}. */
     public record Step(int code, int ifTrue, int ifFalse, int operand) {}
 
-    /** Lets nothing through. */
+    /** Returns a filter that drops every packet. */
     public static BpfProgram nothing() {
         return new BpfProgram(List.of(new Step(RETURN, 0, 0, 0)));
     }
 
-    /** Lets through the packets whose octet at an offset, counted after an IPv4 header, is it. */
+    /** Returns a filter that accepts packets whose byte at {@code offset} past the IPv4 header equals {@code value}. */
     public static BpfProgram octetAfterIpv4Header(int offset, int value) {
         return new BpfProgram(
                 List.of(
@@ -59,12 +53,12 @@ public record BpfProgram(List<Step> steps) {
                         new Step(RETURN, 0, 0, 0)));
     }
 
-    /** Lets through the packets whose octet at an offset is it. */
+    /** Returns a filter that accepts packets whose byte at {@code offset} equals {@code value}. */
     public static BpfProgram octet(int offset, int value) {
         return equality(LOAD_BYTE, offset, value);
     }
 
-    /** Lets through the packets whose 16 bits at an offset, in network order, are these. */
+    /** Returns a filter that accepts packets whose big-endian 16 bits at {@code offset} equal {@code value}. */
     public static BpfProgram half(int offset, int value) {
         return equality(LOAD_HALF, offset, value);
     }
@@ -78,14 +72,7 @@ public record BpfProgram(List<Step> steps) {
                         new Step(RETURN, 0, 0, 0)));
     }
 
-    /**
-     * Lets through all packets but those of one kind, and those of another kind unless they have an
-     * octet.
-     *
-     * @param kindOffset where 16 bits tell the kind; both kinds in network order
-     * @param never the kind that does not pass
-     * @param only the kind that passes if the octet at that offset is it
-     */
+    /** Returns a filter that drops one packet type, accepts a second type only if a given byte matches, and accepts all other types. Types are in network order. @param kindOffset offset of the 16-bit type field @param never the type to drop @param only the type that is accepted only if the byte matches */
     public static BpfProgram butKinds(
             int kindOffset, int never, int only, int octetOffset, int octet) {
         return new BpfProgram(
@@ -99,20 +86,10 @@ public record BpfProgram(List<Step> steps) {
                         new Step(RETURN, 0, 0, 0)));
     }
 
-    /**
-     * A kind of packet of {@link #equalPairs}.
-     *
-     * @param kind the 32 bits that tell it, in network order
-     * @param pairOffset where its two words of 32 bits are, one behind the other
-     */
+    /** Packet type for {@link #equalPairs}. @param kind the 32-bit value that identifies the type, in network order @param pairOffset offset of the two adjacent 32-bit values to compare */
     public record Pair(int kind, int pairOffset) {}
 
-    /**
-     * Lets through packets of the kinds given whose two words are equal, and all of one kind.
-     *
-     * @param kindOffset where 32 bits tell the kind
-     * @param free the kind that passes in any case, in network order
-     */
+    /** Returns a filter that accepts packets of the listed types whose two 32-bit values are equal, and all packets of one further type. @param kindOffset offset of the 32-bit type field @param free the type that is always accepted, in network order */
     public static BpfProgram equalPairs(int kindOffset, int free, List<Pair> pairs) {
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(LOAD_WORD, 0, 0, kindOffset));
@@ -131,7 +108,7 @@ public record BpfProgram(List<Step> steps) {
         return new BpfProgram(steps);
     }
 
-    /** {@code struct sock_fprog}. */
+    /** Encodes the program as {@code struct sock_fprog}. */
     MemorySegment encode(Arena arena) {
         MemorySegment code = arena.allocate((long) STEP_BYTES * steps.size(), STEP_BYTES);
         for (int i = 0; i < steps.size(); i++) {

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the kernel lets this process do beyond an ordinary user (capabilities(7)). */
+/** Checks for the effective capabilities of this process (capabilities(7)). */
 public final class Capabilities {
 
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String EFFECTIVE = "CapEff:";
 
-    /** The capabilities this program ever asks for. */
+    /** The capabilities that Aplomb may need. */
     public enum Capability {
         /** Addresses, links, routes, packet filters. */
         CAP_NET_ADMIN(12),
@@ -30,11 +30,7 @@ public final class Capabilities {
 
     private Capabilities() {}
 
-    /**
-     * Which of these the process lacks, in the order given.
-     *
-     * @throws IOException when /proc cannot be read
-     */
+    /** Returns those of the given capabilities that the process lacks, in argument order. @throws IOException if /proc cannot be read */
     public static List<Capability> missing(Capability... wanted) throws IOException {
         long effective = effective(Files.readAllLines(STATUS));
         List<Capability> missing = new ArrayList<>();

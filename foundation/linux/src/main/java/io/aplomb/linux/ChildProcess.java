@@ -20,20 +20,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A program that this process started and waits for: in a session and process group of its own,
- * with no descriptor of this process, no signal blocked and none ignored (posix_spawn(3)). Compared
- * with {@link ProcessBuilder} it needs no thread and no helper program, and what it starts can be
- * signalled as a group.
- *
- * <p>Any thread may signal it; one thread reads its output and reaps it.
- */
+/** Child process started with posix_spawn(3) in its own session and process group, with no inherited descriptors and no blocked or ignored signals. Unlike {@link ProcessBuilder}, it needs no thread and no helper program, and its descendants can be signalled as a group. <p>Any thread may signal the child; a single thread must read its output and reap it. */
 public final class ChildProcess implements Closeable {
 
-    /** Ends a process, which may prepare for it. */
+    /** Asks a process to terminate; the process may handle the signal. */
     public static final int SIGTERM = 15;
 
-    /** Ends a process. */
+    /** Terminates a process unconditionally. */
     public static final int SIGKILL = 9;
 
     private static final int POSIX_SPAWN_SETSIGDEF = 0x04;
@@ -42,7 +35,7 @@ public final class ChildProcess implements Closeable {
     private static final short FLAGS =
             POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSID;
 
-    /** More than the structures of glibc, which may grow. */
+    /** Larger than glibc's structures, which may grow. */
     private static final int STRUCTURE_BYTES = 1024;
 
     private static final int SIGSET_BYTES = 128;
@@ -78,11 +71,11 @@ public final class ChildProcess implements Closeable {
     private static final MethodHandle ACTIONS_DESTROY =
             intFunction("posix_spawn_file_actions_destroy", ADDRESS);
 
-    /** Of glibc 2.29. */
+    /** Requires glibc 2.29. */
     private static final MethodHandle ACTIONS_CHDIR =
             intFunction("posix_spawn_file_actions_addchdir_np", ADDRESS, ADDRESS);
 
-    /** Of glibc 2.34; without it, what this process has open is closed by its close-on-exec. */
+    /** Requires glibc 2.34. Without it, only the close-on-exec flag closes this process's descriptors in the child. */
     private static final Optional<MethodHandle> ACTIONS_CLOSE_FROM =
             Libc.optionalIntFunction("posix_spawn_file_actions_addclosefrom_np", ADDRESS, JAVA_INT);
 
@@ -98,16 +91,7 @@ public final class ChildProcess implements Closeable {
         this.errorFd = errorFd;
     }
 
-    /**
-     * What to start.
-     *
-     * @param executable its path
-     * @param arguments the whole vector, the program's name first
-     * @param environment all of it
-     * @param directory it works in
-     * @param logFile to which it appends what it prints; null to have it on {@link #outputFd} and
-     *     {@link #errorFd}
-     */
+    /** Specification of the program to start. @param executable path of the program @param arguments the complete argument vector, starting with the program name @param environment the complete environment @param directory the working directory @param logFile file to which the output is appended, or null to read it from {@link #outputFd} and {@link #errorFd} */
     public record Command(
             String executable,
             List<String> arguments,
@@ -121,21 +105,17 @@ public final class ChildProcess implements Closeable {
         }
     }
 
-    /** How it ended. */
+    /** Termination status of the process. */
     public sealed interface End {
 
-        /** By itself, with this status. */
+        /** Normal exit with a status code. */
         record Exited(int status) implements End {}
 
-        /** By a signal. */
+        /** Termination by a signal. */
         record Signalled(int signal) implements End {}
     }
 
-    /**
-     * Starts it; its standard input is empty. Returns when it has become the program.
-     *
-     * @throws SystemCallException ENOENT, EACCES, ENOEXEC, EAGAIN among others
-     */
+    /** Starts the program with an empty standard input, and returns after the exec. @throws SystemCallException with ENOENT, EACCES, ENOEXEC or EAGAIN, among others */
     public static ChildProcess start(Command command) throws SystemCallException {
         if (command.logFile() != null) {
             return new ChildProcess(
@@ -232,7 +212,7 @@ public final class ChildProcess implements Closeable {
                                     attributes,
                                     vector(arena, command.arguments()),
                                     vector(arena, environment));
-            if (error != 0) { // posix_spawn answers the error itself and leaves errno alone
+            if (error != 0) { // posix_spawn returns the error number and does not set errno.
                 throw new SystemCallException("start of " + command.executable(), error);
             }
             return pid.get(JAVA_INT, 0);
@@ -252,36 +232,32 @@ public final class ChildProcess implements Closeable {
         return pointers;
     }
 
-    /** Its number, that of its session and of its process group. */
+    /** Returns the PID, which is also the session ID and the process group ID. */
     public int pid() {
         return process.pid();
     }
 
-    /** For {@link Poller}: has input once it has ended. */
+    /** Returns a descriptor for {@link Poller} that becomes readable when the process exits. */
     public int processFd() {
         return process.fd();
     }
 
-    /** Its standard output; reads do not wait. */
+    /** Returns the non-blocking descriptor for the child's standard output. */
     public int outputFd() {
         return outputFd;
     }
 
-    /** Its standard error; reads do not wait. */
+    /** Returns the non-blocking descriptor for the child's standard error. */
     public int errorFd() {
         return errorFd;
     }
 
-    /**
-     * Signals it and what it started in its group. Until it is reaped, its number is nobody else's.
-     *
-     * @return false when all have ended, or it was reaped
-     */
+    /** Signals the child's process group. The PID cannot be reused until the child is reaped. @return false if the whole group has exited or the child has been reaped */
     public synchronized boolean signal(int signal) throws SystemCallException {
         return !reaped && Processes.signal(-pid(), signal);
     }
 
-    /** How it ended, and has the kernel forget it; empty while it runs. */
+    /** Reaps the child and returns its termination status, or empty if it is still running. */
     public synchronized Optional<End> reap() throws SystemCallException {
         OptionalInt status = Children.reap(pid());
         if (status.isEmpty()) {
@@ -291,13 +267,13 @@ public final class ChildProcess implements Closeable {
         return Optional.of(end(status.getAsInt()));
     }
 
-    /** The macros of wait(2). */
+    /** Decodes a status like the macros of wait(2). */
     private static End end(int status) {
         int signal = status & 0x7f;
         return signal == 0 ? new End.Exited(status >> 8 & 0xff) : new End.Signalled(signal);
     }
 
-    /** Closes the descriptors. One that still runs runs on; whoever closes has reaped it. */
+    /** Closes the descriptors. Does not stop a running child; the caller should have reaped it. */
     @Override
     public synchronized void close() {
         if (!closed) {
@@ -319,7 +295,7 @@ public final class ChildProcess implements Closeable {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException _) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
         }
     }
 }

@@ -13,12 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/**
- * The children of this process: those that this package started, which their starters ask for, and
- * any others, such as orphans that it adopted ({@link Processes#adoptOrphans}).
- *
- * <p>Thread-safe.
- */
+/** Registry of the child processes that this package started, which separates them from other children such as adopted orphans ({@link Processes#adoptOrphans}). <p>Thread-safe. */
 public final class Children {
     private static final int P_ALL = 0;
     private static final int P_PID = 1;
@@ -28,27 +23,27 @@ public final class Children {
     private static final int ECHILD = 10;
     private static final int SIGINFO_BYTES = 128;
 
-    /** Of si_pid in siginfo_t, on machines of 64 bits (sigaction(2)). */
+    /** Offset of si_pid in siginfo_t on 64-bit Linux (sigaction(2)). */
     private static final int SIGINFO_PID = 16;
 
     private static final MethodHandle WAITID =
             intFunction("waitid", JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT);
     private static final MethodHandle WAITPID = intFunction("waitpid", JAVA_INT, ADDRESS, JAVA_INT);
 
-    /** The numbers of those that were started here and not reaped. */
+    /** PIDs of the children that this package started and has not reaped. */
     private static final Set<Integer> OWN = ConcurrentHashMap.newKeySet();
 
-    /** Read: starting one and noting its number. Write: asking for numbers, and giving one up. */
+    /** The read lock covers starting a child and registering its PID. The write lock covers listing and removing PIDs. */
     private static final ReadWriteLock NUMBERS = new ReentrantReadWriteLock();
 
     private Children() {}
 
-    /** Starts a process and tells its number. */
+    /** Action that starts a process and returns its PID. */
     interface Start {
         int start() throws SystemCallException;
     }
 
-    /** Starts one, which is this program's own until it is reaped. */
+    /** Starts a child and registers it until it is reaped. */
     static int start(Start start) throws SystemCallException {
         NUMBERS.readLock().lock();
         try {
@@ -60,10 +55,7 @@ public final class Children {
         }
     }
 
-    /**
-     * The numbers of all that this package started and nobody reaped yet: whoever else has the
-     * kernel forget them takes their end from whoever waits for it.
-     */
+    /** Returns the PIDs of the children that this package started and has not reaped. Other code must not reap them, because their owners would lose the exit status. */
     public static Set<Integer> own() {
         NUMBERS.writeLock().lock();
         try {
@@ -73,12 +65,7 @@ public final class Children {
         }
     }
 
-    /**
-     * Has the kernel forget a child that has ended, one's own or not (waitpid(2)).
-     *
-     * @return its status word, empty while it runs
-     * @throws SystemCallException ECHILD where it is no child of this process
-     */
+    /** Reaps a child that has exited, whether registered or not (waitpid(2)). @return the wait status, or empty if the child is still running @throws SystemCallException with ECHILD if the PID is not a child of this process */
     static OptionalInt reap(int pid) throws SystemCallException {
         NUMBERS.writeLock().lock();
         try (Arena arena = Arena.ofConfined()) {
@@ -97,20 +84,12 @@ public final class Children {
         }
     }
 
-    /**
-     * Waits for the end of a child, which is then to be reaped (waitid(2)). Blocks the calling
-     * thread.
-     */
+    /** Blocks until the child exits, without reaping it (waitid(2)). */
     static void awaitEnd(int pid) throws SystemCallException {
         int _ = await(P_PID, pid);
     }
 
-    /**
-     * Waits until any child has ended and is not reaped yet (waitid(2)); at once where there is
-     * one. Blocks the calling thread, which nothing else wakes.
-     *
-     * @return its number, empty where this process has no child
-     */
+    /** Blocks until there is a child that has exited and has not been reaped (waitid(2)). The wait cannot be interrupted. @return the child's PID, or empty if this process has no children */
     public static OptionalInt awaitEndOfAny() throws SystemCallException {
         try {
             return OptionalInt.of(await(P_ALL, 0));

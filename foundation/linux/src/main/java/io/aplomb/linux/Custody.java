@@ -9,28 +9,22 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 
-/**
- * Tells whether a user has a say in what a path leads to: by the file itself, a directory on the
- * way, or the way behind a symbolic link (path_resolution(7)). Where that user has none, it cannot
- * change the answer afterwards either, so there is no race between asking and opening.
- *
- * @param suspect the number of that user
- */
+/** Check that an untrusted user cannot influence what a path resolves to through the file itself, a parent directory or a symbolic link (path_resolution(7)). If the check passes, that user cannot change the result later, so there is no race between checking and opening. @param suspect the untrusted user's UID */
 public record Custody(int suspect) {
 
     /** The kernel's MAXSYMLINKS. */
     private static final int MAX_LINKS = 40;
 
-    // inode(7).
+    // File mode bits from inode(7).
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
     private static final int LINK = 0120000;
     private static final int STICKY = 01000;
 
-    /** Any group counts: with an access control list, its bits are the mask for named users. */
+    /** Write bits for group and others. Any group counts, because with an ACL the group bits are the mask for named users. */
     private static final int SHARED_WRITE = 0022;
 
-    /** A part of a path is in the user's reach; the message names it. */
+    /** Thrown if the untrusted user can modify a path component. The message names the component. */
     public static final class Breach extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -57,12 +51,7 @@ public record Custody(int suspect) {
         }
     }
 
-    /**
-     * Where a path leads, without links.
-     *
-     * @throws Breach where the user could have chosen that, or could write into it
-     * @throws java.nio.file.NoSuchFileException where nothing is, and the user could put nothing
-     */
+    /** Returns the real path, with symbolic links resolved. @throws Breach if the user could have redirected the path or can write to the target @throws java.nio.file.NoSuchFileException if the file does not exist and the user cannot create it */
     public Path resolve(Path path) throws IOException {
         Path real = follow(path);
         if (Node.at(real).isShared()) {
@@ -71,11 +60,7 @@ public record Custody(int suspect) {
         return real;
     }
 
-    /**
-     * For a directory such as {@code /tmp}.
-     *
-     * @throws Breach where the user could replace a file that another has just made there
-     */
+    /** Checks a temporary directory such as {@code /tmp}. @throws Breach if the user could replace a file that another user creates there */
     public void checkScratch(Path directory) throws IOException {
         Path real = follow(directory);
         Node node = Node.at(real);
@@ -108,11 +93,7 @@ public record Custody(int suspect) {
         return here;
     }
 
-    /**
-     * In a directory such as {@code /tmp} others' entries cannot be replaced, but a file may be a
-     * hard link that the user has made: only a directory is known to have been put there by its
-     * owner.
-     */
+    /** Checks one path component. In a sticky directory such as {@code /tmp} the user cannot replace other users' entries, but may have created a file as a hard link. Only a subdirectory is certain to have been created by its owner. */
     private Node step(Path directory, Path entry) throws IOException {
         Node above = foreign(directory);
         if (above.isShared()
@@ -122,7 +103,7 @@ public record Custody(int suspect) {
         }
         Node node = foreign(entry);
         if (above.isShared() && !node.is(DIRECTORY)) {
-            throw shared(directory); // it was the user's a moment ago
+            throw shared(directory); // The user replaced the entry between the two checks.
         }
         return node;
     }

@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.OptionalInt;
 
-/** What one receive brought: the octets, who sent them, and what else the kernel tells. */
+/** Received datagram with its payload, sender address and control messages. */
 public final class Datagram {
 
     /** {@code struct cmsghdr} of 64-bit Linux: length, level, type. */
@@ -24,17 +24,17 @@ public final class Datagram {
         this.control = control;
     }
 
-    /** The octets; for raw IPv4 sockets with the IP header. The caller must not change them. */
+    /** Returns the payload, including the IP header for raw IPv4 sockets. The caller must not modify it. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** The sender's address, for sockets of IPv4 and IPv6. */
+    /** Returns the sender's address. Valid only for IPv4 and IPv6 sockets. */
     public IpAddress senderIp() {
         return SocketAddresses.ipOf(sender);
     }
 
-    /** The first int of the control message of that kind, if there is one (cmsg(3)). */
+    /** Returns the first int of the control message with this level and type, if present (cmsg(3)). */
     public OptionalInt controlInt(int level, int type) {
         byte[] value = control(level, type);
         return value.length < Integer.BYTES
@@ -42,7 +42,7 @@ public final class Datagram {
                 : OptionalInt.of(ByteBuffer.wrap(value).order(ByteOrder.nativeOrder()).getInt());
     }
 
-    /** The control message of that kind; empty when there is none. */
+    /** Returns the data of the control message with this level and type, or an empty array. */
     public byte[] control(int level, int type) {
         ByteBuffer in = ByteBuffer.wrap(control).order(ByteOrder.nativeOrder());
         int at = 0;

@@ -11,10 +11,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
 
-/** Descriptors sent along a unix socket (unix(7), SCM_RIGHTS; 64-bit layouts). Any thread. */
+/** File descriptor passing over unix sockets (unix(7), SCM_RIGHTS), using the 64-bit struct layouts. Thread-safe. */
 public final class DescriptorPassing {
 
-    /** The kernel's SCM_MAX_FD: most in one message. */
+    /** The kernel's SCM_MAX_FD: the maximum number of descriptors per message. */
     private static final int MAX_DESCRIPTORS = 253;
 
     private static final int SOCK_SEQPACKET = 5;
@@ -48,7 +48,7 @@ public final class DescriptorPassing {
 
     private DescriptorPassing() {}
 
-    /** Two connected sockets that keep the bounds of messages; both close at exec. */
+    /** Returns a connected pair of close-on-exec sockets that preserve message boundaries. */
     public static List<Integer> packetPair() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment ends = arena.allocate(JAVA_INT, 2);
@@ -64,7 +64,7 @@ public final class DescriptorPassing {
         }
     }
 
-    /** Sends at least one octet, and copies of the descriptors with them. */
+    /** Sends the data, which must not be empty, together with copies of the descriptors. */
     public static void send(int socket, byte[] data, List<Integer> descriptors) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment control = MemorySegment.NULL;
@@ -84,11 +84,7 @@ public final class DescriptorPassing {
         }
     }
 
-    /**
-     * Reads once; no octets are the end.
-     *
-     * @param descriptors gets those that came, which close at exec; also when this fails
-     */
+    /** Receives one message. An empty result means end of stream. @param descriptors collects the received close-on-exec descriptors, even if the call fails */
     public static byte[] receive(int socket, int limitBytes, List<Integer> descriptors)
             throws IOException {
         try (Arena arena = Arena.ofConfined()) {

@@ -19,13 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/**
- * File descriptors by their numbers: what Java hides and inherited sockets ({@code bind fd@N})
- * need.
- *
- * <p>Every method may be called from any thread. A descriptor the kernel refuses is a {@link
- * SystemCallException}; {@code EINTR} is retried where the call may be.
- */
+/** Operations on numeric file descriptors, which the JDK does not expose but inherited sockets ({@code bind fd@N}) require. <p>Thread-safe. A failed call throws {@link SystemCallException}; {@code EINTR} is retried where that is safe. */
 public final class Descriptors {
     private static final int F_DUPFD_CLOEXEC = 1030;
     private static final int F_GETFD = 1;
@@ -64,7 +58,7 @@ public final class Descriptors {
 
     private Descriptors() {}
 
-    /** The address family of a socket, as getsockname(2) tells it. */
+    /** Address family of a socket, as returned by getsockname(2). */
     public enum Family {
         /** AF_UNIX: a path or an abstract name. */
         UNIX,
@@ -72,7 +66,7 @@ public final class Descriptors {
         INET,
         /** AF_INET6: IPv6. */
         INET6,
-        /** A family this program does not serve. */
+        /** Any unsupported family. */
         OTHER;
 
         static Family of(short number) {
@@ -88,7 +82,7 @@ public final class Descriptors {
     /** The two ends of a pipe, both close-on-exec. */
     public record Pipe(int readFd, int writeFd) {}
 
-    /** The lowest free descriptor, made a copy of {@code fd}; it outlives exec. */
+    /** Duplicates {@code fd} to the lowest free descriptor, which stays open across exec. */
     public static int dup(int fd) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -100,12 +94,12 @@ public final class Descriptors {
         }
     }
 
-    /** A copy of {@code fd} that closes at exec, numbered {@code lowest} or above. */
+    /** Duplicates {@code fd} to a close-on-exec descriptor numbered {@code lowest} or above. */
     public static int dupCloseOnExec(int fd, int lowest) throws SystemCallException {
         return fcntl(fd, F_DUPFD_CLOEXEC, lowest);
     }
 
-    /** Makes {@code target} a copy of {@code fd}, closing what it was; the copy outlives exec. */
+    /** Duplicates {@code fd} to {@code target}, closing {@code target} first. The copy stays open across exec. */
     public static void dup2(int fd, int target) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -117,10 +111,7 @@ public final class Descriptors {
         }
     }
 
-    /**
-     * Closes {@code fd}. After an error other than EBADF the descriptor is gone all the same
-     * (close(2)).
-     */
+    /** Closes {@code fd}. The descriptor is released even after an error other than EBADF (close(2)). */
     public static void close(int fd) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -132,10 +123,7 @@ public final class Descriptors {
         }
     }
 
-    /**
-     * Opens a named pipe for both directions, so that neither opening nor a missing reader makes
-     * anybody wait; a write to a full one is EAGAIN.
-     */
+    /** Opens a FIFO for reading and writing, so that the call does not block and writes need no reader. Writing to a full FIFO fails with EAGAIN. */
     public static int openPipe(String path) throws SystemCallException {
         return Libc.call(
                 "open " + path,
@@ -148,12 +136,12 @@ public final class Descriptors {
                                         0));
     }
 
-    /** Opens what is there already for writing only; it closes on exec. */
+    /** Opens an existing file write-only and close-on-exec. */
     public static int openWrite(String path) throws SystemCallException {
         return open(path, O_WRONLY);
     }
 
-    /** Opens what is there already for reading only; it closes on exec. */
+    /** Opens an existing file read-only and close-on-exec. */
     static int openRead(String path) throws SystemCallException {
         return open(path, O_RDONLY);
     }
@@ -167,7 +155,7 @@ public final class Descriptors {
                                         state, arena.allocateFrom(path), direction | O_CLOEXEC, 0));
     }
 
-    /** Makes a named pipe (mkfifo(3)); EEXIST when the name is taken. */
+    /** Creates a FIFO (mkfifo(3)). Fails with EEXIST if the path exists. */
     public static void makePipe(String path, int mode) throws SystemCallException {
         int _ =
                 Libc.call(
@@ -176,7 +164,7 @@ public final class Descriptors {
                                 (int) MKFIFO.invokeExact(state, arena.allocateFrom(path), mode));
     }
 
-    /** Whether {@code fd} is an open descriptor of this process. */
+    /** Returns whether {@code fd} is an open descriptor of this process. */
     public static boolean isOpen(int fd) {
         try {
             int _ = fcntl(fd, F_GETFD, 0);
@@ -186,36 +174,29 @@ public final class Descriptors {
         }
     }
 
-    /** Whether exec closes {@code fd}. */
+    /** Returns whether the close-on-exec flag of {@code fd} is set. */
     public static boolean closesOnExec(int fd) throws SystemCallException {
         return (fcntl(fd, F_GETFD, 0) & FD_CLOEXEC) != 0;
     }
 
-    /** Says whether exec shall close {@code fd}. */
+    /** Sets or clears the close-on-exec flag of {@code fd}. */
     public static void closeOnExec(int fd, boolean close) throws SystemCallException {
         int flags = fcntl(fd, F_GETFD, 0);
         int _ = fcntl(fd, F_SETFD, close ? flags | FD_CLOEXEC : flags & ~FD_CLOEXEC);
     }
 
-    /** Makes calls on {@code fd} return at once; all processes that share it see that. */
+    /** Sets O_NONBLOCK on {@code fd}. This affects all processes that share the open file. */
     public static void makeNonBlocking(int fd) throws SystemCallException {
         int flags = fcntl(fd, F_GETFL, 0);
         int _ = fcntl(fd, F_SETFL, flags | O_NONBLOCK);
     }
 
-    /**
-     * Whether {@code fd} is a stream socket on which listen(2) was called (SO_ACCEPTCONN,
-     * socket(7)).
-     */
+    /** Returns whether {@code fd} is a listening stream socket (SO_ACCEPTCONN, socket(7)). */
     public static boolean isListening(int fd) throws SystemCallException {
         return socketOption(fd, SO_ACCEPTCONN) != 0;
     }
 
-    /**
-     * Makes a bound stream socket take connections (listen(2)).
-     *
-     * @param backlog connections that may wait to be accepted
-     */
+    /** Starts listening on a bound stream socket (listen(2)). @param backlog maximum number of connections waiting to be accepted */
     public static void listen(int fd, int backlog) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -227,12 +208,12 @@ public final class Descriptors {
         }
     }
 
-    /** A TCP socket refuses connections and lets others have its port, until {@link #listen}. */
+    /** Makes a TCP socket refuse connections and release its port to other sockets until the next {@link #listen}. */
     public static void stopListening(int fd) throws SystemCallException {
         int _ = Libc.call("shutdown", (_, state) -> (int) SHUTDOWN.invokeExact(state, fd, SHUT_RD));
     }
 
-    /** Whether {@code fd} is a socket of any kind. */
+    /** Returns whether {@code fd} is a socket of any kind. */
     public static boolean isSocket(int fd) {
         try {
             int _ = socketOption(fd, SO_TYPE);
@@ -242,12 +223,12 @@ public final class Descriptors {
         }
     }
 
-    /** The address family of a socket; ENOTSOCK when {@code fd} is none. */
+    /** Returns the address family of a socket. Fails with ENOTSOCK if {@code fd} is not a socket. */
     public static Family family(int fd) throws SystemCallException {
         return Family.of(ByteBuffer.wrap(socketName(fd)).order(ByteOrder.nativeOrder()).getShort());
     }
 
-    /** The path that a unix socket was bound to; an abstract name has a zero in front. */
+    /** Returns the path to which a unix socket is bound. An abstract name starts with a NUL character. */
     public static String unixName(int fd) throws SystemCallException {
         byte[] name = socketName(fd);
         return new String(name, Short.BYTES, name.length - Short.BYTES, StandardCharsets.UTF_8)
@@ -272,7 +253,7 @@ public final class Descriptors {
         }
     }
 
-    /** A new pipe. */
+    /** Creates a pipe. */
     public static Pipe pipe() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -286,7 +267,7 @@ public final class Descriptors {
         }
     }
 
-    /** Turns standard input, output and error into /dev/null, as a daemon has them. */
+    /** Redirects standard input, output and error to /dev/null, as is usual for a daemon. */
     public static void silenceStandardStreams() throws SystemCallException {
         int devNull = openReadWrite("/dev/null");
         for (int fd = 0; fd <= 2; fd++) {
@@ -297,7 +278,7 @@ public final class Descriptors {
         }
     }
 
-    /** Reads at most {@code limitBytes}; an empty array is the end. Blocks the calling thread. */
+    /** Reads at most {@code limitBytes}, blocking the calling thread. An empty array means end of file. */
     public static byte[] read(int fd, int limitBytes) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -337,11 +318,7 @@ public final class Descriptors {
         }
     }
 
-    /**
-     * Writes what there is room for, on a descriptor that does not block.
-     *
-     * @return how many bytes; 0 when there is no room
-     */
+    /** Writes as much as fits to a non-blocking descriptor. @return the number of bytes written, or 0 if the write would block */
     public static int writeSome(int fd, byte[] bytes, int offset) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -363,7 +340,7 @@ public final class Descriptors {
         }
     }
 
-    /** Opens what is there already for reading and writing; it closes on exec. */
+    /** Opens an existing file read-write and close-on-exec. */
     public static int openReadWrite(String path) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);

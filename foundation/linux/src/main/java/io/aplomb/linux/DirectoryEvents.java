@@ -11,11 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reports on files that were written and closed, came, or went (inotify(7)). Unlike those of {@code
- * WatchService}, a report of a written file comes when the writer is done with it, so nobody reads
- * half of it. For one thread.
- */
+/** Directory watcher that reports files closed after writing, moved or deleted (inotify(7)). Unlike {@code WatchService}, it reports a write only when the writer closes the file, so readers do not see partial content. Not thread-safe. */
 public final class DirectoryEvents implements Closeable {
 
     private static final int IN_CLOEXEC = 0x80000;
@@ -57,20 +53,20 @@ public final class DirectoryEvents implements Closeable {
         this.fd = fd;
     }
 
-    /** A report. */
+    /** Change notification. */
     public sealed interface Event {
 
-        /** A file of that name was written, came or went. */
+        /** The named file was written, moved or deleted. */
         record Changed(int watch, String name) implements Event {}
 
-        /** The directory itself went, or goes by another name now; it is watched no longer. */
+        /** The directory was deleted or renamed and is no longer watched. */
         record DirectoryGone(int watch) implements Event {}
 
-        /** Reports were lost. */
+        /** The kernel's queue overflowed and events were lost. */
         record Lost() implements Event {}
     }
 
-    /** Opens one that watches nothing yet. */
+    /** Creates a watcher with no watches. */
     public static DirectoryEvents open() throws SystemCallException {
         return new DirectoryEvents(
                 Libc.call(
@@ -79,17 +75,12 @@ public final class DirectoryEvents implements Closeable {
                                 (int) INOTIFY_INIT1.invokeExact(state, IN_CLOEXEC | IN_NONBLOCK)));
     }
 
-    /** For {@link Poller}. */
+    /** Returns the descriptor for {@link Poller}. */
     public int fd() {
         return fd;
     }
 
-    /**
-     * Watches the files of a directory.
-     *
-     * @return the number that its reports bear
-     * @throws SystemCallException ENOENT, ENOTDIR, EACCES, ENOSPC among others
-     */
+    /** Starts watching the files in a directory. @return the watch descriptor that identifies the directory in events @throws SystemCallException with ENOENT, ENOTDIR, EACCES or ENOSPC, among others */
     public int watch(String directory) throws SystemCallException {
         return Libc.call(
                 "inotify_add_watch " + directory,
@@ -99,7 +90,7 @@ public final class DirectoryEvents implements Closeable {
                                         state, fd, arena.allocateFrom(directory), WANTED));
     }
 
-    /** Those that came since the last call; waits for none. */
+    /** Returns the events received since the last call, without blocking. */
     public List<Event> take() throws SystemCallException {
         List<Event> events = new ArrayList<>();
         try {
@@ -114,7 +105,7 @@ public final class DirectoryEvents implements Closeable {
         }
     }
 
-    /** {@code struct inotify_event}, one after the other. */
+    /** Decodes a sequence of {@code struct inotify_event}. */
     private void read(ByteBuffer in, List<Event> events) throws SystemCallException {
         in.order(ByteOrder.nativeOrder());
         while (in.remaining() >= HEADER_BYTES) {
@@ -126,10 +117,10 @@ public final class DirectoryEvents implements Closeable {
             if ((mask & IN_Q_OVERFLOW) != 0) {
                 events.add(new Event.Lost());
             } else if ((mask & IN_MOVE_SELF) != 0) {
-                forget(watch); // the kernel answers with IN_IGNORED
+                forget(watch); // The kernel responds with IN_IGNORED.
             } else if ((mask & IN_IGNORED) != 0) {
                 events.add(new Event.DirectoryGone(watch));
-            } else if ((mask & IN_DELETE_SELF) == 0) { // IN_IGNORED follows that one
+            } else if ((mask & IN_DELETE_SELF) == 0) { // IN_IGNORED follows IN_DELETE_SELF.
                 events.add(new Event.Changed(watch, text(name)));
             }
         }
@@ -155,7 +146,7 @@ public final class DirectoryEvents implements Closeable {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         }
     }

@@ -3,10 +3,7 @@ package io.aplomb.linux;
 import io.aplomb.base.net.IpAddress;
 import java.io.Closeable;
 
-/**
- * Tells the neighbours of an interface where an address is (packet(7)). For one thread. Needs
- * CAP_NET_RAW.
- */
+/** Packet socket that sends gratuitous ARP and neighbour advertisements (packet(7)). Not thread-safe. Requires CAP_NET_RAW. */
 public final class FrameSocket implements Closeable {
 
     private static final byte[] BROADCAST = {-1, -1, -1, -1, -1, -1};
@@ -17,9 +14,9 @@ public final class FrameSocket implements Closeable {
         this.socket = socket;
     }
 
-    /** Opens a socket that only sends. */
+    /** Opens a send-only socket. */
     public static FrameSocket open() throws SystemCallException {
-        // Protocol 0: the kernel delivers no frame to it.
+        // With protocol 0 the kernel delivers no frames to the socket.
         RawSocket socket = RawSocket.open(SocketAddresses.AF_PACKET, RawSocket.SOCK_RAW, 0);
         try {
             socket.filter(BpfProgram.nothing());
@@ -30,11 +27,7 @@ public final class FrameSocket implements Closeable {
         return new FrameSocket(socket);
     }
 
-    /**
-     * Says that an address is at this MAC address now.
-     *
-     * @param router whether this machine forwards IPv6
-     */
+    /** Announces that an address is now at this MAC address. @param router whether this machine forwards IPv6 */
     public void announce(int linkIndex, IpAddress address, byte[] mac, boolean router)
             throws SystemCallException {
         int etherType = address.v6() ? Announcements.ETHERTYPE_IPV6 : Announcements.ETHERTYPE_ARP;

@@ -4,26 +4,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * The numbers of users, or of groups, that there are for this process (user_namespaces(7)). Usually
- * all; in a namespace that an ordinary user has made one alone. Files of anybody else, root's too,
- * then seem to belong to a number that is not there.
- *
- * @param ranges in each line the first number, the same one outside, and how many
- */
+/** UID or GID mapping of this process's user namespace (user_namespaces(7)). Normally all IDs are mapped, but a namespace created by an unprivileged user maps only one. Files of all other users, including root, then appear to belong to an unmapped ID. @param ranges one line per range: first ID inside the namespace, first ID outside, and length */
 public record IdMap(String ranges) {
 
-    /** Of users. */
+    /** Reads the UID map. */
     public static IdMap users() throws IOException {
         return new IdMap(Files.readString(Path.of("/proc/self/uid_map")));
     }
 
-    /** Of groups. */
+    /** Reads the GID map. */
     public static IdMap groups() throws IOException {
         return new IdMap(Files.readString(Path.of("/proc/self/gid_map")));
     }
 
-    /** Whether a process here can have that number. */
+    /** Returns whether the ID is mapped in this namespace. */
     public boolean has(int id) {
         return ranges.lines()
                 .map(line -> line.strip().split("\\s+"))

@@ -6,12 +6,12 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** What the kernel knows of its clock (adjtimex(2)). */
+/** Synchronization status of the kernel clock (adjtimex(2)). */
 public final class KernelClock {
     /** {@code struct timex} of 64-bit Linux. */
     private static final int TIMEX_BYTES = 208;
 
-    /** Behind {@code modes}, {@code offset}, {@code freq}, {@code maxerror}, {@code esterror}. */
+    /** Offset of {@code status}, which follows {@code modes}, {@code offset}, {@code freq}, {@code maxerror} and {@code esterror}. */
     private static final int STATUS_OFFSET = 40;
 
     private static final int STA_UNSYNC = 0x0040;
@@ -20,13 +20,13 @@ public final class KernelClock {
 
     private KernelClock() {}
 
-    /** Whether somebody has lately told it how much it is off. Needs no rights. */
+    /** Returns whether a time daemon has recently synchronized the clock. Requires no privileges. */
     public static boolean isSynchronised() throws SystemCallException {
         int status =
                 Libc.call(
                         "adjtimex",
                         (arena, state) -> {
-                            // modes 0: nothing is changed
+                            // With modes set to 0 the call only reads.
                             MemorySegment facts = arena.allocate(TIMEX_BYTES, Long.BYTES);
                             int answer = (int) ADJTIMEX.invokeExact(state, facts);
                             return answer < 0 ? answer : facts.get(JAVA_INT, STATUS_OFFSET);

@@ -14,13 +14,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 
-/**
- * How this module calls the C library: one downcall handle for each function, with errno captured
- * in the same call.
- *
- * <p>Handles are made on first use of their holder class, so a program that never spawns does not
- * pay for {@code posix_spawn}.
- */
+/** Factory and call wrappers for C library downcall handles, each of which captures errno in the same call. <p>Handles are created on first use of their holder class, so a program that never spawns does not link {@code posix_spawn}. */
 final class Libc {
     private static final Linker LINKER = Linker.nativeLinker();
     private static final SymbolLookup SYMBOLS = LINKER.defaultLookup();
@@ -31,32 +25,27 @@ final class Libc {
 
     private Libc() {}
 
-    /**
-     * A function that answers an int and sets errno: its handle takes the call state as first
-     * argument.
-     */
+    /** Links a function that returns an int and sets errno. The handle takes the call state as its first argument. */
     static MethodHandle intFunction(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(JAVA_INT, arguments));
     }
 
-    /** As {@link #intFunction}, of a function that not every C library has. */
+    /** Like {@link #intFunction}, but returns empty if the C library lacks the function. */
     static Optional<MethodHandle> optionalIntFunction(String name, MemoryLayout... arguments) {
         return SYMBOLS.find(name).map(_ -> intFunction(name, arguments));
     }
 
-    /** A function that answers a long (ssize_t) and sets errno. */
+    /** Links a function that returns a long (ssize_t) and sets errno. */
     static MethodHandle longFunction(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(JAVA_LONG, arguments));
     }
 
-    /** A function that answers a pointer and sets errno. */
+    /** Links a function that returns a pointer and sets errno. */
     static MethodHandle pointerFunction(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(ADDRESS, arguments));
     }
 
-    /**
-     * {@code fcntl} and its like: the arguments after the first {@code fixed} ones are variadic.
-     */
+    /** Links a variadic function such as {@code fcntl}, whose first {@code fixed} arguments are not variadic. */
     static MethodHandle variadicIntFunction(String name, int fixed, MemoryLayout... arguments) {
         return LINKER.downcallHandle(
                 SYMBOLS.findOrThrow(name),
@@ -77,7 +66,7 @@ final class Libc {
         return (int) ERRNO.get(callState, 0L);
     }
 
-    /** What a C call answered, checked: a negative answer becomes the exception that names it. */
+    /** Returns the result of a C call, or throws an exception with its errno if the result is negative. */
     static int check(String call, int answer, MemorySegment callState) throws SystemCallException {
         if (answer < 0) {
             throw new SystemCallException(call, errno(callState));
@@ -85,16 +74,12 @@ final class Libc {
         return answer;
     }
 
-    /** One call of a handle; {@code state} receives errno. */
+    /** Invocation of a downcall handle; {@code state} receives errno. */
     interface IntCall {
         int make(Arena arena, MemorySegment state) throws Throwable;
     }
 
-    /**
-     * Makes a call with an arena of its own, again and again while a signal interrupts it.
-     *
-     * @param name the C function, for the message
-     */
+    /** Runs a call in a temporary arena, retrying on EINTR. @param name the C function, for the error message */
     static int call(String name, IntCall call) throws SystemCallException {
         while (true) {
             try {
@@ -107,7 +92,7 @@ final class Libc {
         }
     }
 
-    /** Makes a call with an arena of its own; EINTR is an answer like another. */
+    /** Runs a call in a temporary arena, treating EINTR like any other error. */
     static int callOnce(String name, IntCall call) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -119,9 +104,7 @@ final class Libc {
         }
     }
 
-    /**
-     * A downcall handle throws nothing checked; what comes out of one is a defect of this module.
-     */
+    /** Wraps a throwable from a downcall handle. Handles throw no checked exceptions, so this indicates a bug in this module. */
     static AssertionError impossible(Throwable thrown) {
         return new AssertionError("a downcall handle threw", thrown);
     }

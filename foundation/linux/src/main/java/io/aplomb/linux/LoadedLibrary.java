@@ -10,11 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Finds functions that a shared library of this process has and does not export, by the symbol
- * table of its file (elf(5), 64 bits, little-endian). An address is given out only where memory
- * holds the very code that the file has. Any thread.
- */
+/** Lookup of non-exported functions in a loaded shared library, using the symbol table of its file (elf(5), 64-bit, little-endian). Returns an address only if the code in memory is identical to the code in the file. Thread-safe. */
 public final class LoadedLibrary {
     // Offsets in Elf64_Ehdr, Elf64_Shdr and Elf64_Sym.
     private static final int E_SHOFF = 0x28;
@@ -30,9 +26,7 @@ public final class LoadedLibrary {
     private static final int SYMBOL_BYTES = 24;
     private static final int SHT_SYMTAB = 2;
 
-    /**
-     * The smallest page. The first has the layout of all others, and the identifier of the build.
-     */
+    /** Smallest page size. The first page holds the layout of the library and its build ID. */
     private static final int PAGE_BYTES = 4096;
 
     private final ByteBuffer file;
@@ -43,12 +37,7 @@ public final class LoadedLibrary {
         this.base = base;
     }
 
-    /**
-     * Empty when no such library is loaded.
-     *
-     * @param name the beginning of the name it was loaded under
-     * @param file its content, which is trusted as its code is
-     */
+    /** Returns the library, or empty if it is not loaded. @param name prefix of the file name under which it was loaded @param file the content of the library file, which is trusted as much as its code */
     public static Optional<LoadedLibrary> find(String name, byte[] file) throws IOException {
         return Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1).stream()
                 .filter(line -> line.contains("/" + name) && line.matches("\\S+ r... 0+ .*"))
@@ -58,7 +47,7 @@ public final class LoadedLibrary {
                 .findFirst();
     }
 
-    /** Empty when the table lacks it, or was stripped. */
+    /** Returns the function's address, or empty if the symbol is missing or the table was stripped. */
     public Optional<MemorySegment> function(String name) {
         for (int index = 0; index < file.getChar(E_SHNUM); index++) {
             if (file.getInt(section(index) + SH_TYPE) == SHT_SYMTAB) {

@@ -4,25 +4,20 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.lang.invoke.MethodHandle;
 
-/** Keeps a process out of the swap space (mlockall(2)). */
+/** Memory locking that prevents the process from being swapped out (mlockall(2)). */
 public final class MemoryLock {
 
     private static final int MCL_CURRENT = 1;
     private static final int MCL_FUTURE = 2;
 
-    /** Pages that are never touched cost nothing: a Java machine reserves far more than it uses. */
+    /** Locks pages only when they are first touched, because the JVM reserves far more than it uses. */
     private static final int MCL_ONFAULT = 4;
 
     private static final MethodHandle MLOCKALL = Libc.intFunction("mlockall", JAVA_INT);
 
     private MemoryLock() {}
 
-    /**
-     * From now on each page stays in memory once it was used.
-     *
-     * @throws SystemCallException ENOMEM or EPERM where RLIMIT_MEMLOCK is small and CAP_IPC_LOCK
-     *     not held; EINVAL before Linux 4.4
-     */
+    /** Locks all current and future pages in memory on first use. @throws SystemCallException with ENOMEM or EPERM if RLIMIT_MEMLOCK is too low and CAP_IPC_LOCK is missing, or EINVAL before Linux 4.4 */
     public static void onFault() throws SystemCallException {
         int _ =
                 Libc.call(

@@ -5,7 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import java.lang.invoke.MethodHandle;
 import java.util.function.Supplier;
 
-/** Views of the system that a thread may have of its own (namespaces(7)). */
+/** Network namespace operations for the calling thread (namespaces(7)). */
 public final class Namespaces {
 
     private static final int CLONE_NEWNET = 0x4000_0000;
@@ -15,36 +15,21 @@ public final class Namespaces {
 
     private Namespaces() {}
 
-    /**
-     * Gives the calling platform thread a network of its own: a loopback interface that is down,
-     * and nothing else. Sockets it opens and processes it starts are in that network; it ends with
-     * the last of them.
-     *
-     * @throws SystemCallException EPERM without CAP_SYS_ADMIN
-     */
+    /** Moves the calling platform thread into a new network namespace that has only a loopback interface, which is down. Sockets and processes that the thread creates belong to the namespace, which exists until the last of them is gone. @throws SystemCallException with EPERM if CAP_SYS_ADMIN is missing */
     public static void unshareNetwork() throws SystemCallException {
         int _ = Libc.call("unshare", (_, state) -> (int) UNSHARE.invokeExact(state, CLONE_NEWNET));
     }
 
-    /**
-     * Moves the calling platform thread into the network of a process, for the thread's life.
-     * Sockets it opens belong there whichever thread uses them.
-     *
-     * @throws SystemCallException ENOENT when the process has gone, EPERM without CAP_SYS_ADMIN
-     */
+    /** Permanently moves the calling platform thread into the network namespace of a process. Sockets that it opens stay in that namespace, whichever thread uses them. @throws SystemCallException with ENOENT if the process has exited, or EPERM if CAP_SYS_ADMIN is missing */
     public static void enterNetwork(long pid) throws SystemCallException {
         enter("/proc/%d/ns/net".formatted(pid));
     }
 
-    /**
-     * Has the calling platform thread open a socket in a network of ip-netns(8), and come back.
-     *
-     * @throws SystemCallException ENOENT when none has that name, EPERM without CAP_SYS_ADMIN
-     */
+    /** Runs {@code opener} on the calling platform thread inside a named namespace (ip-netns(8)), then restores the thread's namespace. @throws SystemCallException with ENOENT if the namespace does not exist, or EPERM if CAP_SYS_ADMIN is missing */
     public static <T> T inNetwork(String name, Supplier<T> opener) throws SystemCallException {
         int home = Descriptors.openRead("/proc/thread-self/ns/net");
         try {
-            enter(home); // A thread that may not come back must not leave.
+            enter(home); // Fails early if the thread would not be permitted to return.
             enter("/var/run/netns/" + name);
             try {
                 return opener.get();

@@ -12,10 +12,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Waits for input on some descriptors, for a time, or for another thread (ppoll(2), eventfd(2)).
- * For one thread but for {@link #wake}.
- */
+/** Poller that blocks until a descriptor is readable, a timeout elapses or another thread wakes it (ppoll(2), eventfd(2)). Not thread-safe, except for {@link #wake}. */
 public final class Poller implements Closeable {
 
     private static final int EFD_CLOEXEC = 0x80000;
@@ -38,7 +35,6 @@ public final class Poller implements Closeable {
         this.wakeFd = wakeFd;
     }
 
-    /** Makes one. */
     public static Poller open() throws SystemCallException {
         return new Poller(
                 Libc.call(
@@ -47,17 +43,12 @@ public final class Poller implements Closeable {
                                 (int) EVENTFD.invokeExact(state, 0, EFD_CLOEXEC | EFD_NONBLOCK)));
     }
 
-    /** Ends the wait under way, or the next one. From any thread. */
+    /** Makes the current or the next wait return. Thread-safe. */
     public void wake() throws SystemCallException {
         Descriptors.write(wakeFd, ONE);
     }
 
-    /**
-     * Waits until one of the descriptors has input, the time is over, or {@link #wake}.
-     *
-     * @param timeoutNs nanoseconds; 0 looks only, a negative number waits without end
-     * @return those with input or an error, in the order given
-     */
+    /** Waits until a descriptor is readable, the timeout elapses or {@link #wake} is called. @param timeoutNs 0 to poll without blocking, negative to wait indefinitely @return the descriptors that are readable or have an error, in the order given */
     public List<Integer> await(List<Integer> descriptors, long timeoutNs)
             throws SystemCallException {
         int count = descriptors.size() + 1;
@@ -105,7 +96,7 @@ public final class Poller implements Closeable {
         }
     }
 
-    /** {@code struct timespec}, or null for no end. */
+    /** Returns a {@code struct timespec}, or the null pointer for no timeout. */
     private static MemorySegment time(Arena arena, long timeoutNs) {
         if (timeoutNs < 0) {
             return MemorySegment.NULL;
@@ -130,7 +121,7 @@ public final class Poller implements Closeable {
         try {
             Descriptors.close(wakeFd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         }
     }

@@ -5,13 +5,10 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.io.Closeable;
 import java.lang.invoke.MethodHandle;
 
-/**
- * A process by a descriptor (pidfd_open(2), Linux 5.3): it has input for {@link Poller} when the
- * process has ended, and never becomes another process of the same number. For any thread.
- */
+/** Process file descriptor (pidfd_open(2), Linux 5.3). It becomes readable for {@link Poller} when the process exits, and is not affected by PID reuse. Thread-safe. */
 public final class ProcessDescriptor implements Closeable {
 
-    /** One number on all architectures; older C libraries have no function of that name. */
+    /** System call number, the same on all architectures. Older C libraries have no wrapper. */
     private static final long PIDFD_OPEN = 434;
 
     private static final MethodHandle SYSCALL =
@@ -25,11 +22,7 @@ public final class ProcessDescriptor implements Closeable {
         this.fd = fd;
     }
 
-    /**
-     * Opens that of a running process; it is closed on exec.
-     *
-     * @throws SystemCallException ESRCH when there is no such process, ENOSYS before Linux 5.3
-     */
+    /** Opens a close-on-exec descriptor for a running process. @throws SystemCallException with ESRCH if the process does not exist, or ENOSYS before Linux 5.3 */
     public static ProcessDescriptor open(int pid) throws SystemCallException {
         int fd =
                 Libc.call(
@@ -42,7 +35,7 @@ public final class ProcessDescriptor implements Closeable {
         return pid;
     }
 
-    /** For {@link Poller}. */
+    /** Returns the descriptor for {@link Poller}. */
     public int fd() {
         return fd;
     }
@@ -52,7 +45,7 @@ public final class ProcessDescriptor implements Closeable {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         }
     }

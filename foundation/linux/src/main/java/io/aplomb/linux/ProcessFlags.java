@@ -5,7 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.invoke.MethodHandle;
 
-/** Switches of prctl(2). */
+/** Process attributes set through prctl(2). */
 public final class ProcessFlags {
     private static final int PR_SET_DUMPABLE = 4;
     private static final int PR_SET_NO_NEW_PRIVS = 38;
@@ -15,15 +15,12 @@ public final class ProcessFlags {
 
     private ProcessFlags() {}
 
-    /** Allows core dumps again, which a change of user forbids. */
+    /** Re-enables core dumps, which the kernel disables after a change of user. */
     public static void allowCoreDumps() throws SystemCallException {
         switchOn(PR_SET_DUMPABLE);
     }
 
-    /**
-     * Programs that the calling platform thread starts gain nothing from setuid bits and file
-     * capabilities. For the thread's life.
-     */
+    /** Permanently prevents programs started by the calling platform thread from gaining privileges through setuid bits or file capabilities. */
     public static void forbidNewPrivileges() throws SystemCallException {
         switchOn(PR_SET_NO_NEW_PRIVS);
     }

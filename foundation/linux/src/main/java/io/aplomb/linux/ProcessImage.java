@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
 
-/** What a process runs (execve(2)). */
+/** Replacement of the running process image (execve(2)). */
 public final class ProcessImage {
     private static final int SIG_SETMASK = 2;
 
@@ -21,16 +21,10 @@ public final class ProcessImage {
 
     private ProcessImage() {}
 
-    /**
-     * Has this process run another program from now on: with its number, its terminal and its
-     * descriptors, and nothing of what it was.
-     *
-     * @param command the program, looked for on PATH, and its words
-     * @return why it does not: ENOENT when there is no such program; else it never returns
-     */
+    /** Replaces this process with another program, which keeps the PID, the terminal and the descriptors. Does not return on success. @param command the program, which is searched in PATH, and its arguments @return the error, such as ENOENT if the program does not exist */
     public static SystemCallException replace(List<String> command) {
         try {
-            // Java blocks signals in its threads that other programs want to hear.
+            // The JVM blocks signals in its threads that the new program needs to receive.
             int _ =
                     Libc.call(
                             "sigprocmask",
@@ -50,7 +44,7 @@ public final class ProcessImage {
                                                     state,
                                                     arena.allocateFrom(command.getFirst()),
                                                     vector(arena, command)));
-            throw new AssertionError("execvp came back without an error");
+            throw new AssertionError("execvp returned without an error");
         } catch (SystemCallException refused) {
             return refused;
         }

@@ -2,18 +2,7 @@ package io.aplomb.linux;
 
 import java.util.Optional;
 
-/**
- * A line of {@code /proc/PID/stat} (proc_pid_stat(5)).
- *
- * @param name of the program's file unless it calls itself otherwise, 15 octets at most
- * @param state one letter: R running, S sleeping, D waiting for a disk, T stopped, Z ended and not
- *     yet asked for by its parent
- * @param parent the process it is a child of, 0 for none
- * @param group the process group
- * @param session the session
- * @param startTicks when it started, in clock ticks since the machine did: with its number it tells
- *     a process from all others, earlier and later ones
- */
+/** Parsed content of {@code /proc/PID/stat} (proc_pid_stat(5)). @param name the executable's file name unless the process changed it; at most 15 bytes @param state R running, S sleeping, D waiting for disk, T stopped, Z zombie @param parent the parent's PID, or 0 for none @param group the process group ID @param session the session ID @param startTicks start time in clock ticks since boot; together with the PID it identifies a process uniquely */
 public record ProcessStatus(
         int pid, String name, char state, int parent, int group, int session, long startTicks) {
 
@@ -24,7 +13,7 @@ public record ProcessStatus(
     private static final int START = 19;
 
     static Optional<ProcessStatus> parse(int pid, String line) {
-        // The name is in parentheses and may contain some.
+        // The name is enclosed in parentheses and may itself contain parentheses.
         int open = line.indexOf('(');
         int close = line.lastIndexOf(')');
         if (open < 0 || close + 2 >= line.length()) {
@@ -45,12 +34,12 @@ public record ProcessStatus(
                         Long.parseLong(fields[START])));
     }
 
-    /** Whether the other tells of the same process, at another time. */
+    /** Returns whether both statuses describe the same process, even if PIDs were reused. */
     public boolean isSame(ProcessStatus other) {
         return pid == other.pid && startTicks == other.startTicks;
     }
 
-    /** Whether it has not ended. */
+    /** Returns whether the process has not exited. */
     public boolean runs() {
         return ENDED_STATES.indexOf(state) < 0;
     }

@@ -10,18 +10,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads /proc (proc(5)). Any thread; each answer is of the moment it was asked for. */
+/** Reader for process information in /proc (proc(5)). Thread-safe. Each result is a snapshot. */
 public final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
 
     private ProcessTable() {}
 
-    /**
-     * The numbers of all processes.
-     *
-     * @throws IOException when /proc cannot be read
-     */
+    /** Returns the PIDs of all processes. @throws IOException if /proc cannot be read */
     public static List<Integer> pids() throws IOException {
         List<Integer> pids = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(PROC, ProcessTable::isPid)) {
@@ -35,7 +31,7 @@ public final class ProcessTable {
         return name.length() < 10 && name.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** A process that runs; empty when there is none of that number or it has ended. */
+    /** Returns the running process, or empty if it does not exist or has exited. */
     public static Optional<RunningProcess> find(int pid) {
         try {
             Optional<ProcessStatus> status = read(pid).filter(ProcessStatus::runs);
@@ -49,7 +45,7 @@ public final class ProcessTable {
         }
     }
 
-    /** What the kernel's scheduler knows of a process; empty when there is none of that number. */
+    /** Returns the status of a process, or empty if it does not exist. */
     public static Optional<ProcessStatus> status(int pid) {
         try {
             return read(pid);
@@ -58,10 +54,7 @@ public final class ProcessTable {
         }
     }
 
-    /**
-     * The environment that a process was started with, {@code NAME=value}; empty when it has gone
-     * or is another user's.
-     */
+    /** Returns the initial environment of a process as {@code NAME=value} entries. The list is empty if the process has exited or belongs to another user. */
     public static List<String> environment(int pid) {
         try {
             return words(text(pid, "environ"));
@@ -70,7 +63,7 @@ public final class ProcessTable {
         }
     }
 
-    /** As {@link #status}; empty also when it has ended and only its parent does not know yet. */
+    /** Like {@link #status}, but also returns empty for a zombie. */
     public static Optional<ProcessStatus> running(int pid) {
         return status(pid).filter(ProcessStatus::runs);
     }
@@ -84,7 +77,7 @@ public final class ProcessTable {
         return new String(octets, StandardCharsets.UTF_8);
     }
 
-    /** Each word ends with a zero; a program that writes over its arguments may leave it out. */
+    /** Splits NUL-terminated strings. A program that overwrites its arguments may omit the last NUL. */
     private static List<String> words(String line) {
         if (line.isEmpty()) {
             return List.of();

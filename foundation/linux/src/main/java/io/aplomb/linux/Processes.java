@@ -23,12 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Processes, users and sessions: what a daemon needs and Java does not offer.
- *
- * <p>The Java machine cannot fork (only the forking thread would live on), so a daemon is a second
- * process of the same executable, started by {@link #spawnSelf}.
- */
+/** Process, user and session operations that a daemon needs and the JDK lacks. <p>The JVM cannot fork, because only the forking thread would survive. A daemon is therefore a second process of the same executable, started by {@link #spawnSelf}. */
 public final class Processes {
     private static final int PR_SET_CHILD_SUBREAPER = 36;
     private static final int ECHILD = 10;
@@ -36,10 +31,10 @@ public final class Processes {
     private static final int POSIX_SPAWN_SETSIGMASK = 0x08;
     private static final int POSIX_SPAWN_SETSID = 0x80;
 
-    /** More than the 336 bytes of posix_spawnattr_t in glibc, which may grow. */
+    /** Larger than glibc's posix_spawnattr_t (336 bytes), which may grow. */
     private static final int SPAWN_ATTRIBUTES_BYTES = 1024;
 
-    /** More than the 80 bytes of posix_spawn_file_actions_t in glibc. */
+    /** Larger than glibc's posix_spawn_file_actions_t (80 bytes). */
     private static final int SPAWN_ACTIONS_BYTES = 1024;
 
     private static final int SIGSET_BYTES = 128;
@@ -56,12 +51,12 @@ public final class Processes {
     private static final MethodHandle CHDIR = intFunction("chdir", ADDRESS);
     private static final MethodHandle KILL = intFunction("kill", JAVA_INT, JAVA_INT);
 
-    /** What a shell adds to a signal's number to make an exit status of it. */
+    /** Offset that a shell adds to a signal number to form an exit status. */
     private static final int SIGNALLED = 128;
 
     private Processes() {}
 
-    /** Linked only by a program that adopts. */
+    /** Lazy holder for prctl, linked only if the process adopts orphans. */
     private static final class Subreaper {
         static final MethodHandle PRCTL =
                 Libc.variadicIntFunction(
@@ -70,7 +65,7 @@ public final class Processes {
         private Subreaper() {}
     }
 
-    /** posix_spawn and its attributes: linked only by a program that spawns. */
+    /** Lazy holder for the posix_spawn functions, linked only if the process spawns. */
     private static final class Spawn {
         static final MethodHandle POSIX_SPAWN =
                 intFunction("posix_spawn", ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS, ADDRESS);
@@ -90,26 +85,14 @@ public final class Processes {
         static final MethodHandle ACTIONS_DESTROY =
                 intFunction("posix_spawn_file_actions_destroy", ADDRESS);
 
-        /** Of glibc 2.34. */
+        /** Requires glibc 2.34. */
         static final Optional<MethodHandle> ACTIONS_CLOSE_FROM =
                 optionalIntFunction("posix_spawn_file_actions_addclosefrom_np", ADDRESS, JAVA_INT);
 
         private Spawn() {}
     }
 
-    /**
-     * Starts this process's own executable again, with the same arguments and the environment it
-     * was started with plus {@code extraEnvironment}, in a session of its own. The child inherits
-     * every descriptor that is not close-on-exec.
-     *
-     * <p>Arguments and environment are copied as the bytes the kernel holds ({@code
-     * /proc/self/cmdline} and {@code environ}), so that no locale can change them.
-     *
-     * @param extraEnvironment {@code NAME=value}; replaces a variable of the same name
-     * @return the process id of the child
-     * @throws IOException when /proc is not readable, or the kernel refuses (then a {@link
-     *     SystemCallException})
-     */
+    /** Starts this process's executable again in a new session, with the same arguments and with the initial environment plus {@code extraEnvironment}. The child inherits every descriptor that is not close-on-exec. <p>Arguments and environment are copied as raw bytes from {@code /proc/self/cmdline} and {@code environ}, so the locale cannot alter them. @param extraEnvironment {@code NAME=value} entries, which replace variables of the same name @return the child's PID @throws IOException if /proc is not readable, or a {@link SystemCallException} if the spawn fails */
     public static int spawnSelf(List<String> extraEnvironment) throws IOException {
         String executable = Files.readSymbolicLink(Path.of("/proc/self/exe")).toString();
         List<String> arguments = zeroTerminated(Path.of("/proc/self/cmdline"));
@@ -124,20 +107,12 @@ public final class Processes {
         return spawn(executable, arguments, environment);
     }
 
-    /** What this process was started with, in the form that {@link #spawn} takes. */
+    /** Returns this process's initial environment in the form that {@link #spawn} accepts. */
     public static List<String> environment() throws IOException {
         return zeroTerminated(Path.of("/proc/self/environ"));
     }
 
-    /**
-     * Starts a program in a session of its own with no signal blocked, inheriting every descriptor
-     * that is not close-on-exec.
-     *
-     * @param arguments the whole vector, the program's name first; one character is one byte (ISO
-     *     8859-1)
-     * @param environment {@code NAME=value}, one character is one byte
-     * @return the process id of the child
-     */
+    /** Starts a program in a new session with no signals blocked. The child inherits every descriptor that is not close-on-exec. @param arguments the complete argument vector, starting with the program name; one character per byte (ISO 8859-1) @param environment {@code NAME=value} entries, one character per byte @return the child's PID */
     public static int spawn(String executable, List<String> arguments, List<String> environment)
             throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
@@ -153,30 +128,19 @@ public final class Processes {
         }
     }
 
-    /**
-     * As {@link #spawn}, but the child has nothing of this process's except a standard input, and
-     * standard output and error, and it ignores no signal that this process ignores. What lives on
-     * beside this process must not hold its descriptors: Java's own fork waits until nobody has the
-     * end of a certain pipe. (With a C library before glibc 2.34 it does hold them.)
-     *
-     * @param standardInput the descriptor that the child reads from
-     */
+    /** Like {@link #spawn}, but the child inherits only standard input, output and error, and no ignored signals. A long-lived child must not hold this process's descriptors, because the JDK's own process launch waits until all copies of an internal pipe are closed. Before glibc 2.34 the child does inherit them. @param standardInput the descriptor that the child reads from */
     public static int spawnAlone(
             String executable, List<String> arguments, List<String> environment, int standardInput)
             throws SystemCallException {
         return spawnAlone(executable, arguments, environment, standardInput, STANDARD_OUTPUT);
     }
 
-    /** Whether the C library lets {@link #spawnAlone} keep all descriptors from the child. */
+    /** Returns whether the C library lets {@link #spawnAlone} close all other descriptors in the child. */
     public static boolean canSpawnAlone() {
         return Spawn.ACTIONS_CLOSE_FROM.isPresent();
     }
 
-    /**
-     * As the other one, and what the child prints goes elsewhere.
-     *
-     * @param standardOutput the descriptor that the child writes to
-     */
+    /** Like the other overload, but also redirects the child's standard output. @param standardOutput the descriptor that the child writes to */
     public static int spawnAlone(
             String executable,
             List<String> arguments,
@@ -244,7 +208,7 @@ public final class Processes {
                                         attributes,
                                         vector(arena, arguments),
                                         vector(arena, environment));
-                if (error != 0) { // posix_spawn answers the error itself and leaves errno alone
+                if (error != 0) { // posix_spawn returns the error number and does not set errno.
                     throw new SystemCallException("posix_spawn " + executable, error);
                 }
                 return pid.get(JAVA_INT, 0);
@@ -258,18 +222,12 @@ public final class Processes {
         }
     }
 
-    /**
-     * Waits for the end of a child that was spawned here, and has the kernel forget it
-     * (waitpid(2)); ECHILD when it has already. Blocks the calling thread.
-     */
+    /** Blocks until a child spawned by this class exits, and reaps it (waitpid(2)). Fails with ECHILD if it has already been reaped. */
     public static void await(int pid) throws SystemCallException {
         int _ = awaitStatus(pid);
     }
 
-    /**
-     * As {@link #await}, and tells how it ended: its exit status, or 128 and the number of the
-     * signal that killed it, as a shell does.
-     */
+    /** Like {@link #await}, and returns the exit status, or 128 plus the number of the terminating signal, as a shell does. */
     public static int awaitStatus(int pid) throws SystemCallException {
         Children.awaitEnd(pid);
         int word = Children.reap(pid).orElseThrow();
@@ -277,10 +235,7 @@ public final class Processes {
         return signal == 0 ? word >> 8 & 0xff : SIGNALLED + signal;
     }
 
-    /**
-     * Has orphans among this process's descendants become its children, not those of the first
-     * process (PR_SET_CHILD_SUBREAPER of prctl(2)). Who asks for that has to {@link #forget} them.
-     */
+    /** Makes this process, instead of PID 1, the parent of its orphaned descendants (PR_SET_CHILD_SUBREAPER in prctl(2)). The caller must then {@link #forget} them. */
     public static void adoptOrphans() throws SystemCallException {
         int _ =
                 Libc.call(
@@ -291,11 +246,7 @@ public final class Processes {
                                                 state, PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L));
     }
 
-    /**
-     * Has the kernel forget a child that has ended (waitpid(2)); waits for none.
-     *
-     * @return false when it runs, or is no child of this process
-     */
+    /** Reaps a child that has exited, without blocking (waitpid(2)). @return false if it is still running or is not a child of this process */
     public static boolean forget(int pid) throws SystemCallException {
         try {
             return Children.reap(pid).isPresent();
@@ -307,14 +258,7 @@ public final class Processes {
         }
     }
 
-    /**
-     * Sends a signal (kill(2)).
-     *
-     * @param target a process, or the negative number of a process group
-     * @param signal 0 only asks whether there is anybody
-     * @return false when there is nobody
-     * @throws SystemCallException EPERM
-     */
+    /** Sends a signal (kill(2)). @param target a PID, or a negated process group ID @param signal the signal, or 0 to test only whether the target exists @return false if the target does not exist @throws SystemCallException with EPERM if not permitted */
     public static boolean signal(int target, int signal) throws SystemCallException {
         try {
             int _ = Libc.call("kill", (_, state) -> (int) KILL.invokeExact(state, target, signal));
@@ -327,10 +271,7 @@ public final class Processes {
         }
     }
 
-    /**
-     * Makes this process the leader of a new session (setsid(2)); EPERM when it leads a group
-     * already.
-     */
+    /** Makes this process the leader of a new session (setsid(2)). Fails with EPERM if it is already a process group leader. */
     public static int setsid() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -342,7 +283,7 @@ public final class Processes {
         }
     }
 
-    /** The user this process runs as; 0 is root. */
+    /** Returns the UID of this process; 0 is root. */
     public static int getuid() {
         try (Arena arena = Arena.ofConfined()) {
             return (int) GETUID.invokeExact(callState(arena));
@@ -351,7 +292,7 @@ public final class Processes {
         }
     }
 
-    /** Gives up (or takes) a user for all threads of this process, as glibc's setuid does. */
+    /** Sets the UID for all threads of this process, as glibc's setuid does. */
     public static void setuid(int uid) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -363,10 +304,7 @@ public final class Processes {
         }
     }
 
-    /**
-     * Takes a group, and no other, for all threads: supplementary groups are dropped first where
-     * that is permitted.
-     */
+    /** Sets the GID for all threads, first dropping supplementary groups if permitted. */
     public static void setgid(int gid) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
@@ -382,7 +320,7 @@ public final class Processes {
         }
     }
 
-    /** Makes {@code directory} the root of this process, and its working directory. */
+    /** Makes {@code directory} the root and the working directory of this process. */
     public static void chroot(String directory) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);

@@ -15,25 +15,22 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 
-/**
- * A socket of any family, type and protocol, non-blocking and closed on exec. Not for several
- * threads at once.
- */
+/** Non-blocking, close-on-exec socket of any family, type and protocol. Not thread-safe. */
 public final class RawSocket implements Closeable {
 
-    /** Datagrams of a protocol under IP, raw(7). */
+    /** Raw socket type (raw(7)). */
     public static final int SOCK_RAW = 3;
 
-    /** Datagrams, socket(2). */
+    /** Datagram socket type (socket(2)). */
     public static final int SOCK_DGRAM = 2;
 
     private static final int SOCK_NONBLOCK = 0x800;
     private static final int SOCK_CLOEXEC = 0x80000;
 
-    /** Longest control data that is asked for: a hop limit and a packet's destination. */
+    /** Room for the control data that callers request: hop limit and packet destination. */
     private static final int CONTROL_BYTES = 256;
 
-    /** A whole IP packet, as large as offloads make it, behind the heads of frame and offloads. */
+    /** Room for the largest IP packet that offloading produces, plus the frame and offload headers. */
     private static final int RECEIVE_BYTES = 65_536 + 64;
 
     private static final MethodHandle SOCKET =
@@ -89,13 +86,7 @@ public final class RawSocket implements Closeable {
         return struct.varHandle(MemoryLayout.PathElement.groupElement(name));
     }
 
-    /**
-     * Opens one.
-     *
-     * @param family AF_INET and its like
-     * @param protocol of that family; for AF_PACKET the Ethernet type in network order
-     * @throws SystemCallException EPERM without the capability that the family asks for
-     */
+    /** Opens a socket. @param family an address family such as AF_INET @param protocol a protocol of that family; for AF_PACKET, the EtherType in network order @throws SystemCallException with EPERM if the capability that the family requires is missing */
     public static RawSocket open(int family, int type, int protocol) throws SystemCallException {
         int fd =
                 Libc.call(
@@ -110,7 +101,7 @@ public final class RawSocket implements Closeable {
         return new RawSocket(fd);
     }
 
-    /** The descriptor, for {@link Poller}. */
+    /** Returns the descriptor for {@link Poller}. */
     public int fd() {
         return fd;
     }
@@ -129,7 +120,7 @@ public final class RawSocket implements Closeable {
                                                 socketAddress.length));
     }
 
-    /** What is written to the descriptor goes there (connect(2)). */
+    /** Sets the destination for data written to the descriptor (connect(2)). */
     public void connect(byte[] socketAddress) throws SystemCallException {
         int _ =
                 Libc.call(
@@ -143,7 +134,7 @@ public final class RawSocket implements Closeable {
                                                 socketAddress.length));
     }
 
-    /** setsockopt(2) with an int. */
+    /** Sets a socket option to an int value (setsockopt(2)). */
     public void option(int level, int option, int value) throws SystemCallException {
         int _ =
                 Libc.call(
@@ -159,7 +150,7 @@ public final class RawSocket implements Closeable {
                                                 Integer.BYTES));
     }
 
-    /** setsockopt(2) with a structure. */
+    /** Sets a socket option to a struct value (setsockopt(2)). */
     public void option(int level, int option, byte[] value) throws SystemCallException {
         int _ =
                 Libc.call(
@@ -175,7 +166,7 @@ public final class RawSocket implements Closeable {
                                                 value.length));
     }
 
-    /** Receives only what a classic BPF program lets through (SO_ATTACH_FILTER, socket(7)). */
+    /** Attaches a classic BPF filter for incoming packets (SO_ATTACH_FILTER, socket(7)). */
     public void filter(BpfProgram program) throws SystemCallException {
         int _ =
                 Libc.call(
@@ -212,11 +203,7 @@ public final class RawSocket implements Closeable {
                                                         socketAddress.length));
     }
 
-    /**
-     * Takes the next datagram, if one is waiting.
-     *
-     * @throws SystemCallException ENOBUFS when a netlink socket lost messages, among others
-     */
+    /** Returns the next datagram, or empty if none is waiting. @throws SystemCallException with ENOBUFS if a netlink socket lost messages, among others */
     public Optional<Datagram> receive() throws SystemCallException {
         NAME_BYTES.set(message, 0L, STORAGE_BYTES);
         CONTROL_LENGTH.set(message, 0L, (long) CONTROL_BYTES);
@@ -246,7 +233,7 @@ public final class RawSocket implements Closeable {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         } finally {
             arena.close();

@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What the packet filter remembers of connections that it has turned to another address. */
+/** Lookup of the original destination of connections that netfilter has redirected. */
 public final class Redirections {
 
     private static final int SOL_IP = 0;
@@ -22,16 +22,12 @@ public final class Redirections {
     private static final MethodHandle GETSOCKOPT =
             Libc.intFunction("getsockopt", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
 
-    /** Where a client wanted to go. */
+    /** Address and port to which the client connected. */
     public record Destination(IpAddress address, int port) {}
 
     private Redirections() {}
 
-    /**
-     * The destination of an accepted connection before any REDIRECT or DNAT.
-     *
-     * @return null where connections are not tracked, which is too usual for an exception
-     */
+    /** Returns the destination of an accepted connection before any REDIRECT or DNAT. @return null if connections are not tracked, which is too common to warrant an exception */
     public static @Nullable Destination original(int fd, boolean v6) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = Libc.callState(arena);

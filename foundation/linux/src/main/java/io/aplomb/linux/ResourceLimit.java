@@ -8,13 +8,13 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** Limits of this process (getrlimit(2)). */
+/** Resource limits of this process (getrlimit(2)). */
 public enum ResourceLimit {
     FILE_BYTES(1),
     CORE_BYTES(4),
     DESCRIPTORS(7);
 
-    /** {@code RLIM_INFINITY}; descriptors always have a limit. */
+    /** {@code RLIM_INFINITY}. The descriptor limit is never infinite. */
     public static final long UNLIMITED = -1;
 
     private static final MethodHandle GET = Libc.intFunction("getrlimit", JAVA_INT, ADDRESS);
@@ -26,7 +26,7 @@ public enum ResourceLimit {
         this.number = number;
     }
 
-    /** What the process may raise it to without privileges. */
+    /** Returns the hard limit, up to which the process may raise the limit without privileges. */
     public long hard() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment both = arena.allocate(JAVA_LONG, 2);
@@ -39,11 +39,7 @@ public enum ResourceLimit {
         }
     }
 
-    /**
-     * Puts a limit in force; the hard one is raised where it has to be, and never lowered.
-     *
-     * @throws SystemCallException EPERM when raising it is not allowed
-     */
+    /** Sets the soft limit. Raises the hard limit if necessary, but never lowers it. @throws SystemCallException with EPERM if raising the hard limit is not permitted */
     public void set(long limit) throws SystemCallException {
         long hard = Long.compareUnsigned(limit, hard()) > 0 ? limit : hard();
         int _ =

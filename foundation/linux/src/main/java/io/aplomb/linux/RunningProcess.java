@@ -2,13 +2,7 @@ package io.aplomb.linux;
 
 import java.util.List;
 
-/**
- * A process as /proc shows it.
- *
- * @param name {@code /proc/PID/comm}: of the program's file unless it calls itself otherwise, 15
- *     octets at most
- * @param commandLine its words, the program first; empty for threads of the kernel
- */
+/** Description of a process, read from /proc. @param name as in {@code /proc/PID/comm}: the executable's file name unless the process changed it; at most 15 bytes @param commandLine the arguments, starting with the program; empty for kernel threads */
 public record RunningProcess(int pid, String name, List<String> commandLine) {
 
     public RunningProcess {

@@ -9,12 +9,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How the kernel schedules the calling thread. */
+/** Real-time scheduling for the threads of this process. */
 public final class Scheduling {
 
     private static final int SCHED_RR = 2;
 
-    /** Children and threads started later are scheduled as usual (sched(7)). */
+    /** Resets child processes and new threads to the normal policy (sched(7)). */
     private static final int SCHED_RESET_ON_FORK = 0x4000_0000;
 
     private static final int CALLING_THREAD = 0;
@@ -25,22 +25,12 @@ public final class Scheduling {
 
     private Scheduling() {}
 
-    /**
-     * Gives the calling platform thread real-time round-robin priority.
-     *
-     * @param priority 1 to 99
-     * @throws SystemCallException EPERM without CAP_SYS_NICE or RLIMIT_RTPRIO
-     */
+    /** Gives the calling platform thread real-time round-robin priority. @param priority 1 to 99 @throws SystemCallException with EPERM if neither CAP_SYS_NICE nor RLIMIT_RTPRIO permits it */
     public static void realTime(int priority) throws SystemCallException {
         realTime(CALLING_THREAD, priority);
     }
 
-    /**
-     * Gives it to all threads that this process has now, those of the Java machine too.
-     *
-     * @param priority 1 to 99
-     * @throws IOException when /proc cannot be read; a {@link SystemCallException} EPERM likewise
-     */
+    /** Gives real-time priority to all existing threads of this process, including the JVM's own. @param priority 1 to 99 @throws IOException if /proc cannot be read, or a {@link SystemCallException} with EPERM if not permitted */
     public static void allRealTime(int priority) throws IOException {
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
             for (Path thread : threads) {

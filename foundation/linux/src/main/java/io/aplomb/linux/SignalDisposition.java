@@ -12,30 +12,21 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Signals that a process ignores.
- *
- * <p>A shell starts a background job with SIGINT ignored, nohup with SIGHUP ignored, and the Java
- * machine then refuses to install a handler. A proxy must obey those signals all the same, as
- * HAProxy does.
- */
+/** Access to the set of signals that this process ignores. <p>A shell starts background jobs with SIGINT ignored, and nohup ignores SIGHUP. The JVM then refuses to install a handler, but the proxy must still handle those signals, as HAProxy does. */
 public final class SignalDisposition {
     private static final MemorySegment SIG_DFL = MemorySegment.NULL;
     private static final MemorySegment SIG_IGN = MemorySegment.ofAddress(1);
 
     private SignalDisposition() {}
 
-    /** Linked only in the rare process that ignores a signal. */
+    /** Lazy holder for signal(2), which few processes need. */
     private static final class Holder {
         static final MethodHandle SIGNAL = Libc.pointerFunction("signal", JAVA_INT, ADDRESS);
 
         private Holder() {}
     }
 
-    /**
-     * Whether this process ignores the signal of that number (1 to 64); false when /proc cannot
-     * tell.
-     */
+    /** Returns whether this process ignores the signal (1 to 64), or false if /proc is unreadable. */
     public static boolean isIgnored(int signal) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/self/status"))) {
@@ -51,14 +42,12 @@ public final class SignalDisposition {
         }
     }
 
-    /** Gives an ignored signal its default effect again, after which a handler can be installed. */
+    /** Restores the default disposition of an ignored signal, so that a handler can be installed. */
     public static void restoreDefault(int signal) {
         set(signal, SIG_DFL);
     }
 
-    /**
-     * Has this process ignore a signal, whatever the Java machine would do; children inherit it.
-     */
+    /** Ignores a signal, overriding any JVM handler. Child processes inherit the disposition. */
     public static void ignore(int signal) {
         set(signal, SIG_IGN);
     }

@@ -7,13 +7,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/**
- * The kernel's {@code struct sockaddr_*} as octets: family and interface numbers in the machine's
- * order, ports and addresses in the network's.
- */
+/** Codec for the kernel's {@code struct sockaddr_*}. Family and interface index are in host byte order; ports and addresses are in network order. */
 public final class SocketAddresses {
 
-    /** Sockets of this machine, unix(7). */
+    /** Unix domain sockets, unix(7). */
     public static final int AF_UNIX = 1;
 
     /** IPv4, ip(7). */
@@ -25,13 +22,13 @@ public final class SocketAddresses {
     /** Netlink, netlink(7). */
     public static final int AF_NETLINK = 16;
 
-    /** Frames of a link, packet(7). */
+    /** Link-layer frames, packet(7). */
     public static final int AF_PACKET = 17;
 
-    /** Room for any of them: {@code struct sockaddr_storage}. */
+    /** Size of {@code struct sockaddr_storage}, which fits any address. */
     static final int STORAGE_BYTES = 128;
 
-    /** Of {@code sun_path}, with the zero at its end. */
+    /** Size of {@code sun_path}, including the terminating NUL. */
     private static final int UNIX_PATH_BYTES = 108;
 
     private static final int INET_BYTES = 16;
@@ -41,11 +38,7 @@ public final class SocketAddresses {
 
     private SocketAddresses() {}
 
-    /**
-     * {@code sockaddr_un} of a path.
-     *
-     * @throws IllegalArgumentException when it is longer than the kernel takes, 107 octets
-     */
+    /** Encodes a path as {@code sockaddr_un}. @throws IllegalArgumentException if it exceeds the kernel's limit of 107 bytes */
     public static byte[] unix(Path path) {
         byte[] text = path.toString().getBytes(StandardCharsets.UTF_8);
         Check.argument(text.length < UNIX_PATH_BYTES, "a path too long for a socket: " + path);
@@ -54,11 +47,7 @@ public final class SocketAddresses {
         return result;
     }
 
-    /**
-     * {@code sockaddr_in} or {@code sockaddr_in6}, port 0.
-     *
-     * @param scope the interface of a link-local IPv6 address, else 0
-     */
+    /** Encodes an address as {@code sockaddr_in} or {@code sockaddr_in6} with port 0. @param scope the interface index for a link-local IPv6 address, otherwise 0 */
     public static byte[] inet(IpAddress address, int scope) {
         byte[] result = new byte[address.v6() ? INET6_BYTES : INET_BYTES];
         ByteBuffer out = wrap(result);
@@ -71,18 +60,14 @@ public final class SocketAddresses {
         return result;
     }
 
-    /** {@code sockaddr_nl} of the kernel's own end, with the multicast groups of rtnetlink(7). */
+    /** Encodes the kernel's {@code sockaddr_nl} with the given rtnetlink(7) multicast groups. */
     public static byte[] netlink(int groups) {
         byte[] result = new byte[NETLINK_BYTES];
         wrap(result).putShort((short) AF_NETLINK).putShort((short) 0).putInt(0).putInt(groups);
         return result;
     }
 
-    /**
-     * {@code sockaddr_ll} for frames of an Ethernet type on an interface.
-     *
-     * @param mac where the frame goes; empty to listen
-     */
+    /** Encodes a {@code sockaddr_ll} for an EtherType on an interface. @param mac the destination, or empty when binding */
     public static byte[] packet(int interfaceIndex, int etherType, byte[] mac) {
         byte[] result = new byte[PACKET_BYTES];
         ByteBuffer out = wrap(result).putShort((short) AF_PACKET);
@@ -91,7 +76,7 @@ public final class SocketAddresses {
         return result;
     }
 
-    /** The address in a {@code sockaddr_in} or {@code sockaddr_in6} that the kernel filled. */
+    /** Decodes the address from a {@code sockaddr_in} or {@code sockaddr_in6}. */
     static IpAddress ipOf(byte[] socketAddress) {
         ByteBuffer in = wrap(socketAddress);
         boolean v6 = in.getShort(0) == AF_INET6;

@@ -8,17 +8,14 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/**
- * A pipe through which bytes go from one non-blocking socket to another without being copied to
- * user space (splice(2)). Never waits. For one thread at a time.
- */
+/** Pipe that moves bytes between non-blocking sockets without copying them to user space (splice(2)). Never blocks. Not thread-safe. */
 public final class SplicePipe implements AutoCloseable {
 
     private static final int SPLICE_F_MOVE = 1;
     private static final int SPLICE_F_NONBLOCK = 2;
     private static final int F_SETPIPE_SZ = 1031;
 
-    /** More than a pipe takes: its size is what bounds a call. */
+    /** Larger than any pipe, so that the pipe's capacity limits each call. */
     private static final long ALL_BYTES = 1 << 30;
 
     private static final MethodHandle SPLICE =
@@ -30,14 +27,12 @@ public final class SplicePipe implements AutoCloseable {
     private final MemorySegment state = Libc.callState(Arena.ofAuto());
     private int heldBytes;
 
-    /**
-     * @throws SystemCallException EMFILE when the process has no two descriptors left
-     */
+    /** Creates the pipe. @throws SystemCallException with EMFILE if the process cannot open two more descriptors */
     public SplicePipe() throws SystemCallException {
         ends = Descriptors.pipe();
     }
 
-    /** Asks for another capacity; false when that is more than the user may have (pipe(7)). */
+    /** Changes the capacity. Returns false if it exceeds the user's limit (pipe(7)). */
     public boolean resize(int sizeBytes) {
         try {
             return (int) FCNTL.invokeExact(state, ends.writeFd(), F_SETPIPE_SZ, sizeBytes) >= 0;
@@ -46,14 +41,14 @@ public final class SplicePipe implements AutoCloseable {
         }
     }
 
-    /** Takes what a socket has received; returns the bytes, 0 for none yet or none any more. */
+    /** Moves received data from a socket into the pipe. Returns the byte count, which is 0 if no data is available or the stream has ended. */
     public int fill(int socket, long mostBytes) throws SystemCallException {
         int moved = splice(socket, ends.writeFd(), Math.min(mostBytes, ALL_BYTES));
         heldBytes += moved;
         return moved;
     }
 
-    /** Gives a socket as much as it takes now; returns the bytes. */
+    /** Moves as much data to a socket as it accepts, and returns the byte count. */
     public int drain(int socket) throws SystemCallException {
         int moved = splice(ends.readFd(), socket, heldBytes);
         heldBytes -= moved;

@@ -2,12 +2,7 @@ package io.aplomb.linux;
 
 import java.io.IOException;
 
-/**
- * A system call that the kernel refused: which call, and the errno it set.
- *
- * <p>Numbers and names are those of Linux on x86-64 and arm64, which agree on every one named here
- * (errno(3)).
- */
+/** Failure of a system call, with the call's name and its errno. <p>Numbers and names are those of Linux on x86-64 and arm64, which agree on all values listed here (errno(3)). */
 public final class SystemCallException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -26,22 +21,22 @@ public final class SystemCallException extends IOException {
     /** Interrupted by a signal; the call may be repeated. */
     public static final int EINTR = 4;
 
-    /** Nothing there now; ask again when there is. */
+    /** The call would block; try again later. */
     public static final int EAGAIN = 11;
 
-    /** It exists already. */
+    /** The object already exists. */
     public static final int EEXIST = 17;
 
     /** No such interface. */
     public static final int ENODEV = 19;
 
-    /** No such address. */
+    /** Address not available. */
     public static final int EADDRNOTAVAIL = 99;
 
-    /** The kernel knows no such thing. */
+    /** Operation not supported. */
     public static final int EOPNOTSUPP = 95;
 
-    /** The kernel had no room for a message and dropped it. */
+    /** No buffer space; the kernel dropped a message. */
     public static final int ENOBUFS = 105;
 
     /** The descriptor is not a socket. */
@@ -50,32 +45,28 @@ public final class SystemCallException extends IOException {
     private final String call;
     private final int errno;
 
-    /** For the parts of this module in other packages. */
+    /** Creates the exception. Public only for this module's other packages. */
     public SystemCallException(String call, int errno) {
         super(call + ": " + name(errno) + " (" + text(errno) + ")");
         this.call = call;
         this.errno = errno;
     }
 
-    /** The C function, {@code "dup2"} for instance. */
+    /** Returns the name of the C function, such as {@code "dup2"}. */
     public String call() {
         return call;
     }
 
-    /** The number the kernel set. */
     public int errno() {
         return errno;
     }
 
-    /**
-     * The name of that number, {@code "EBADF"}; {@code "errno 123"} for one this table does not
-     * name.
-     */
+    /** Returns the symbolic name, such as {@code "EBADF"}, or {@code "errno 123"} if it is unknown. */
     public String errnoName() {
         return name(errno);
     }
 
-    /** Why, as strerror(3) says it: {@code "Address already in use"}. */
+    /** Returns a description in the style of strerror(3), such as {@code "Address already in use"}. */
     public String reason() {
         String words = text(errno);
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);

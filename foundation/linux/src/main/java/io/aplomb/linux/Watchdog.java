@@ -10,13 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
 
-/**
- * A watchdog: hardware, or the kernel's softdog, that resets the machine when it was not written to
- * for a time (Linux: Documentation/watchdog/watchdog-api). Opening it starts the time; only {@link
- * #disarm} ends it, and not even that where the driver is built or told never to stop (nowayout).
- *
- * <p>For one thread.
- */
+/** Watchdog device (hardware or the kernel's softdog) that resets the machine unless it is written to within a timeout (Linux Documentation/watchdog/watchdog-api). Opening the device starts the timer. Only {@link #disarm} stops it, and not even that if the driver has nowayout set. <p>Not thread-safe. */
 public final class Watchdog implements Closeable {
 
     /** {@code _IOWR('W', 6, int)}. */
@@ -39,14 +33,7 @@ public final class Watchdog implements Closeable {
         this.timeoutS = timeoutS;
     }
 
-    /**
-     * Opens a device, asks for a time limit and starts it.
-     *
-     * @param path {@code /dev/watchdog0}
-     * @param timeoutS seconds; a device that cannot count so far takes what it can, see {@link
-     *     #timeoutS}
-     * @throws SystemCallException ENOENT without a driver, EBUSY when another program feeds it
-     */
+    /** Opens the device, which starts its timer, and requests a timeout. @param path such as {@code /dev/watchdog0} @param timeoutS the requested seconds; the device may use another value, see {@link #timeoutS} @throws SystemCallException with ENOENT if there is no driver, or EBUSY if another program has the device open */
     public static Watchdog open(String path, int timeoutS) throws SystemCallException {
         int fd = Descriptors.openWrite(path);
         OptionalInt granted = ask(fd, WDIOC_SETTIMEOUT, timeoutS);
@@ -66,28 +53,28 @@ public final class Watchdog implements Closeable {
         }
     }
 
-    /** Seconds after which the device acts, as it says itself; empty when it does not tell. */
+    /** Returns the timeout in seconds that the device reports, or empty if it reports none. */
     public OptionalInt timeoutS() {
         return timeoutS;
     }
 
-    /** Starts its time anew. */
+    /** Restarts the timer. */
     public void feed() throws SystemCallException {
         Descriptors.write(fd, KEEP_ALIVE);
     }
 
-    /** Says that the next {@link #close} is meant: it then stops, where its driver lets it. */
+    /** Sends the magic close character, so that {@link #close} stops the timer if the driver allows it. */
     public void disarm() throws SystemCallException {
         Descriptors.write(fd, MAGIC_CLOSE);
     }
 
-    /** Closes it; without {@link #disarm} its time runs on. */
+    /** Closes the device. The timer keeps running unless {@link #disarm} was called. */
     @Override
     public void close() {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         }
     }

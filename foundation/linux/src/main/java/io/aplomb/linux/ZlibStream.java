@@ -15,13 +15,10 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Raw deflate (RFC 1951) by the machine's zlib, whose memory can be chosen as that of the JDK's
- * cannot. For the thread that made it.
- */
+/** Raw deflate (RFC 1951) compressor based on the system's zlib. Unlike the JDK's deflater, its memory use is configurable. Confined to the thread that created it. */
 public final class ZlibStream implements AutoCloseable {
 
-    // z_stream of zlib.h on 64 bits.
+    // Layout of z_stream (zlib.h) on 64-bit Linux.
     private static final int STREAM_BYTES = 112;
     private static final int NEXT_IN = 0;
     private static final int AVAIL_IN = 8;
@@ -46,7 +43,7 @@ public final class ZlibStream implements AutoCloseable {
     private final MemorySegment input = arena.allocate(BUFFER_BYTES);
     private final MemorySegment output = arena.allocate(BUFFER_BYTES);
 
-    /** Takes the parameters of {@code deflateInit2}; only if it {@link #isAvailable}. */
+    /** Creates a stream with the parameters of {@code deflateInit2}. Requires {@link #isAvailable}. */
     public ZlibStream(int level, int windowBits, int memoryLevel) {
         int result =
                 call(
@@ -69,7 +66,7 @@ public final class ZlibStream implements AutoCloseable {
         return LIBRARY != null;
     }
 
-    /** Takes all that remains of the data. What the consumer gets is valid during its call. */
+    /** Compresses the remaining data. Buffers passed to the consumer are valid only during its call. */
     public void write(ByteBuffer data, Consumer<ByteBuffer> out) {
         MemorySegment source = MemorySegment.ofBuffer(data);
         for (long at = 0; at < source.byteSize(); at += BUFFER_BYTES) {
@@ -79,12 +76,12 @@ public final class ZlibStream implements AutoCloseable {
         }
     }
 
-    /** Gives out all that was written. */
+    /** Emits all pending output. */
     public void flush(Consumer<ByteBuffer> out) {
         deflate(0, Z_SYNC_FLUSH, out);
     }
 
-    /** Gives out the rest and the end. */
+    /** Emits the pending output and ends the stream. */
     public void finish(Consumer<ByteBuffer> out) {
         deflate(0, Z_FINISH, out);
     }
@@ -103,7 +100,7 @@ public final class ZlibStream implements AutoCloseable {
             stream.set(ADDRESS, NEXT_OUT, output);
             stream.set(JAVA_INT, AVAIL_OUT, BUFFER_BYTES);
             Check.state(
-                    call(functions.deflate(), stream, flush) != Z_STREAM_ERROR, "state of zlib");
+                    call(functions.deflate(), stream, flush) != Z_STREAM_ERROR, "zlib stream state is inconsistent");
             room = stream.get(JAVA_INT, AVAIL_OUT);
             out.accept(output.asSlice(0, BUFFER_BYTES - room).asByteBuffer());
         } while (room == 0);
@@ -113,7 +110,7 @@ public final class ZlibStream implements AutoCloseable {
         try {
             return (int) function.invokeWithArguments(arguments);
         } catch (Throwable impossible) {
-            throw new IllegalStateException("a call of zlib", impossible);
+            throw new IllegalStateException("zlib call failed", impossible);
         }
     }
 

@@ -1,4 +1,4 @@
-/** Linux calls by the Foreign Function and Memory API. */
+/** Linux system calls through the Foreign Function and Memory API. */
 @NullMarked
 package io.aplomb.linux;
 

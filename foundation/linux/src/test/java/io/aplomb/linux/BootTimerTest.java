@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The timer that a sleeping machine does not stop. */
+/** Tests of the timer that keeps running during suspend. */
 @Timeout(60)
 class BootTimerTest {
     private static final long FUTURE_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -18,7 +18,7 @@ class BootTimerTest {
         long monotonic = System.nanoTime();
         long second = BootTimer.nowNs();
         assertThat(second).isGreaterThanOrEqualTo(first);
-        // The clock that stands still in a sleep is never ahead of the one that goes on.
+        // The monotonic clock stops during suspend, so it is never ahead of the boot clock.
         assertThat(monotonic).isPositive().isLessThanOrEqualTo(second);
     }
 

@@ -40,7 +40,7 @@ class ChildProcessTest {
 
     @Test
     void child_hasWhatItWasGiven_andNothingElse() throws Exception {
-        // No pipeline: the shell would hold its ends for a moment.
+        // Avoid a pipeline, because the shell would briefly hold its descriptors.
         String script = "echo $A; pwd; cat; echo oops >&2; ls /proc/$$/fd; exit 7";
         try (ChildProcess child = ChildProcess.start(sh(script))) {
             assertThat(awaitEnd(child)).isEqualTo(new End.Exited(7));

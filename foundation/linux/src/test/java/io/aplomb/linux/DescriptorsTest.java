@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DescriptorsTest {
-    /** No process of the tests opens so many files. */
+    /** A descriptor number higher than any that the test process opens. */
     private static final int CLOSED_FD = 9999;
 
     @Test
@@ -79,7 +79,8 @@ class DescriptorsTest {
 
     @Test
     void listeningSocket_isToldFromAConnectedOneAndFromAPipe() throws IOException {
-        new ServerSocket(0).close(); // Java keeps a socket pair of its own from the first socket on
+        // The JDK opens an internal socket pair along with the first socket.
+        new ServerSocket(0).close();
         var before = sockets();
         try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             int listening = added(before);

@@ -41,7 +41,8 @@ class ProcessesTest {
                         "/bin/sh", List.of("sh", "-c", "read -r end"), List.of(), input.readFd());
         Descriptors.close(inheritable.writeFd());
 
-        // The child waits for its input; if it held the pipe, this would not end.
+        // The child waits for its input. If it had inherited the pipe, this read would never
+        // return.
         assertThat(readAll(inheritable.readFd())).isEmpty();
         Descriptors.close(inheritable.readFd());
         Descriptors.close(input.readFd());

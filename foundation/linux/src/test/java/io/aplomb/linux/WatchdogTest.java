@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a watchdog is written, on a file in its place: no machine is to be reset by a test. */
+/** Tests of the writes to a watchdog, using a regular file so that no test can reset the machine. */
 class WatchdogTest {
     @TempDir private Path folder;
 

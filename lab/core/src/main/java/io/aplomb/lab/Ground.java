@@ -7,23 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where on this computer a lab's machines can be made. */
+/** The way in which a lab's machines can be isolated on this host. */
 public enum Ground {
-    /** Here: this process has the rights, as root has them. */
+    /** Namespaces created by this process, which has root's privileges. */
     HERE(List.of(), List.of()),
 
-    /**
-     * In a process that is root of an ordinary user's own user namespace. It keeps this computer's
-     * network, its machines have none of it.
-     */
+    /** Namespaces created by a process that is root in an unprivileged user namespace. That process keeps the host's network; the machines have no access to it. */
     OWN_USERS(
             List.of("unshare", "--user", "--map-root-user"),
             List.of("--user", "--preserve-credentials")),
 
-    /** Here, without networks: {@link Lab#onLoopback}. */
+    /** No network namespaces; see {@link Lab#onLoopback}. */
     LOOPBACK(List.of(), List.of());
 
-    /** What only works where networks and mounts can be made. */
+    /** A command that succeeds only if network and mount namespaces can be created. */
     private static final List<String> TRIAL =
             List.of("unshare", "--net", "--mount", "ip", "link", "add", "trial", "type", "bridge");
 
@@ -35,11 +32,7 @@ public enum Ground {
         this.entryOptions = List.copyOf(entryOptions);
     }
 
-    /**
-     * Finds out by trying where machines can have networks.
-     *
-     * @throws IOException with the reason, when they can nowhere
-     */
+    /** Probes for a mode in which machines can have their own networks. @throws IOException with the reason, if there is none */
     public static Ground find() throws IOException {
         String reason = "";
         for (Ground ground : List.of(HERE, OWN_USERS)) {
@@ -49,19 +42,19 @@ public enum Ground {
             }
         }
         throw new IOException(
-                "this user may not make networks of its own here: "
+                "this user may not create network namespaces here: "
                         + reason
-                        + ". Where a kernel refuses that to ordinary users (sysctl"
-                        + " kernel.apparmor_restrict_unprivileged_userns,"
-                        + " user.max_user_namespaces), root still may");
+                        + ". If the kernel denies this to unprivileged users (sysctl"
+ + " kernel.apparmor_restrict_unprivileged_userns,"
+ + " user.max_user_namespaces), run as root");
     }
 
-    /** The best there is: {@link #LOOPBACK} needs nothing. */
+    /** Returns the best available mode; {@link #LOOPBACK} always works. */
     public static Ground any() throws IOException {
         return whyNoNetworks().isPresent() ? LOOPBACK : find();
     }
 
-    /** Why machines can have no networks, for people; empty when they can. */
+    /** Returns a message explaining why machines cannot have networks; empty if they can. */
     public static Optional<String> whyNoNetworks() {
         try {
             var _ = find();
@@ -71,14 +64,14 @@ public enum Ground {
         }
     }
 
-    /** The command that does the same there. */
+    /** Returns the command that runs a program in this mode. */
     public List<String> command(List<String> program) {
         List<String> command = new ArrayList<>(entrance);
         command.addAll(program);
         return command;
     }
 
-    /** What nsenter(1) needs beside, to get into a machine from outside. */
+    /** Returns the additional nsenter(1) options needed to enter a machine from outside. */
     public List<String> entryOptions() {
         return entryOptions;
     }

@@ -25,23 +25,23 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * Several machines on this one, on networks that no packet can leave, and what may happen to them:
+ * A set of simulated machines on this host, connected by isolated networks, with fault injection:
  *
  * <pre>{@code
- * try (Lab lab = Lab.up(Topologies.load("tp5"), Settings.of(folder, aplomb))) {
+ * try (Lab lab = Lab.up(Topologies.load("tp5"), Settings.of(directory, aplomb))) {
  *     lab.machine("rp1").powerOff();
- *     lab.machine("rp2").must("curl", "-s", "http://10.5.1.110/");
+ *     lab.machine("rp2").runChecked("curl", "-s", "http://10.5.1.110/");
  * }
  * }</pre>
  *
- * <p>Needs CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace: {@link Ground} tells how
- * to get there. {@link #onLoopback} needs nothing, and can do less. All ends with this object, or
- * with this process. Any thread may use it.
+ * <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace; see {@link Ground}.
+ * {@link #onLoopback} needs no privileges but has fewer features. All machines stop when the lab is
+ * closed or this process exits. Thread-safe.
  */
 public final class Lab implements AutoCloseable {
     private static final Path APLOMB_LINKS = Path.of("root/usr/local/bin");
 
-    /** Names to all programs a folder that every machine reaches, as disks of a SAN. */
+    /** Environment variable that names a directory shared by all machines, like a SAN disk. */
     private static final String SHARED_DISK = "SHARED_DISK";
 
     private final Topology topology;
@@ -54,27 +54,16 @@ public final class Lab implements AutoCloseable {
         this.wiring = wiring;
     }
 
-    /**
-     * Where and how a lab is made.
-     *
-     * @param folder an empty one that the lab may fill; each machine has its disk in it
-     * @param aplomb the launcher of this program, which each machine has
-     * @param layers folders whose {@code etc}, {@code usr} and so on lie over this computer's
-     * @param progress is told, line by line, what there is
-     */
+    /** Settings for creating a lab. @param folder an empty directory that receives each machine's disk @param aplomb the Aplomb launcher to install on each machine @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param progress receives progress messages, one line at a time */
     public record Settings(Path folder, Path aplomb, List<Path> layers, Consumer<String> progress) {
 
-        /** Without further layers, and quiet. */
+        /** Returns settings without extra layers or progress output. */
         public static Settings of(Path folder, Path aplomb) {
             return new Settings(folder, aplomb, List.of(), _ -> {});
         }
     }
 
-    /**
-     * Starts all machines, and returns when each service is ready.
-     *
-     * @throws IOException when something does not start; nothing is left then
-     */
+    /** Starts all machines and waits until every service is ready. @throws IOException if anything fails to start; the lab is then torn down */
     public static Lab up(Topology topology, Settings settings) throws IOException {
         return new Lab(
                         withoutLoopback(topology),
@@ -82,19 +71,14 @@ public final class Lab implements AutoCloseable {
                 .started(settings);
     }
 
-    /**
-     * The same without networks: each machine has loopback addresses, and services that need more
-     * are left out.
-     *
-     * @param reason why there are no networks, for people
-     */
+    /** Starts the lab without networks: each machine gets loopback addresses, and services that need a real network are omitted. @param reason a message explaining why there are no networks */
     public static Lab onLoopback(Topology topology, Settings settings, String reason)
             throws IOException {
         LoopbackWiring wiring = LoopbackWiring.reserve(topology, reason);
         return new Lab(wiring.topology(), wiring).started(settings);
     }
 
-    /** What stands for others on loopback addresses is not there where those are. */
+    /** Removes the substitute services that run only in loopback mode. */
     private static Topology withoutLoopback(Topology topology) {
         return topology.withServices(service -> service.runs() != Runs.ON_LOOPBACK);
     }
@@ -118,7 +102,7 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    /** A machine that is off, with its files on its disk. */
+    /** Creates a powered-off machine and populates its disk. */
     private LabMachine furnished(MachinePlan plan, Settings settings) throws IOException {
         List<String> addresses = new ArrayList<>();
         for (Entry<String, IpNetwork> network : topology.networks().entrySet()) {
@@ -148,16 +132,12 @@ public final class Lab implements AutoCloseable {
         return topology;
     }
 
-    /** All, in the order of the topology. */
+    /** Returns all machines in topology order. */
     public List<LabMachine> machines() {
         return List.copyOf(machines.values());
     }
 
-    /**
-     * A machine by its name.
-     *
-     * @throws IllegalArgumentException with a suggestion, when there is none of that name
-     */
+    /** Returns the named machine. @throws IllegalArgumentException with a suggestion, if there is none */
     public LabMachine machine(String name) {
         LabMachine machine = machines.get(name);
         if (machine == null) {
@@ -168,7 +148,7 @@ public final class Lab implements AutoCloseable {
         return machine;
     }
 
-    /** Pulls all cables of a machine. */
+    /** Disconnects a machine from all networks. */
     public void isolate(LabMachine machine) throws IOException {
         note(wiring.isolate(machine));
     }
@@ -182,7 +162,7 @@ public final class Lab implements AutoCloseable {
         note(new Trouble(trouble, () -> true));
     }
 
-    /** Pulls one cable of a machine. */
+    /** Disconnects a machine from one network. */
     public void unplug(LabMachine machine, int network) throws IOException {
         Check.argument(
                 machine.networks().contains(network),
@@ -191,14 +171,14 @@ public final class Lab implements AutoCloseable {
         note("%s's cable of '%s' is out".formatted(machine.name(), networkName(network)));
     }
 
-    /** Loses on all networks what one machine sends to another one; the way back stays open. */
+    /** Drops frames from one machine to another on all networks. The reverse direction is unaffected. */
     public void loseFrames(LabMachine from, LabMachine to) throws IOException {
         for (int network : from.networks()) {
             loseFrames(from, to, network);
         }
     }
 
-    /** Loses on one network what one machine sends to another one; the way back stays open. */
+    /** Drops frames from one machine to another on one network. The reverse direction is unaffected. */
     public void loseFrames(LabMachine from, LabMachine to, int network) throws IOException {
         wiring.cables().loseFrames(network, from.number(), to.number());
         note(
@@ -206,13 +186,13 @@ public final class Lab implements AutoCloseable {
                         .formatted(from.name(), to.name(), networkName(network)));
     }
 
-    /** Cuts two machines off from each other; all others reach both. */
+    /** Partitions two machines from each other; all others can still reach both. */
     public void cut(LabMachine one, LabMachine other) throws IOException {
         loseFrames(one, other);
         loseFrames(other, one);
     }
 
-    /** Has each frame to and from a machine take longer; a new delay replaces the one before. */
+    /** Delays every frame to and from a machine, replacing any earlier delay. */
     public void slow(LabMachine machine, Duration delay) throws IOException {
         for (int network : machine.networks()) {
             wiring.cables().slow(network, machine.number(), delay);
@@ -222,18 +202,18 @@ public final class Lab implements AutoCloseable {
         note("%severy frame takes %d ms longer, each way".formatted(slow, delay.toMillis()));
     }
 
-    /** Puts all cables in again, loses nothing any more, and all are fast. */
+    /** Removes all network faults: unplugged cables, dropped frames and delays. */
     public void heal() throws IOException {
         wiring.heal();
         troubles.clear();
     }
 
-    /** The names of the machines that have an address now, their own or a shared one. */
+    /** Returns the names of the machines that currently hold an address, either their own or a virtual IP. */
     public List<String> holders(IpAddress address) throws IOException {
         return wiring.holders(address, machines());
     }
 
-    /** What was cut or slowed and not healed, for people. */
+    /** Returns descriptions of the active network faults. */
     public List<String> troubles() {
         return troubles.stream()
                 .filter(each -> each.lasts().getAsBoolean())
@@ -241,16 +221,12 @@ public final class Lab implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether machines have networks of their own, and no loopback addresses. */
+    /** Returns whether the machines have their own networks rather than loopback addresses. */
     public boolean hasNetworks() {
         return wiring instanceof Wiring.Bridges;
     }
 
-    /**
-     * The number of a network, by its name.
-     *
-     * @throws IllegalArgumentException with the names there are, when there is none of that name
-     */
+    /** Returns the number of the named network. @throws IllegalArgumentException with a suggestion, if there is none */
     public int network(String name) {
         int number = List.copyOf(topology.networks().keySet()).indexOf(name);
         Check.argument(
@@ -264,7 +240,7 @@ public final class Lab implements AutoCloseable {
         return List.copyOf(topology.networks().keySet()).get(number);
     }
 
-    /** Takes all machines away, with all that runs on them; their disks stay. */
+    /** Stops all machines and their processes. Their disks are kept. */
     @Override
     public void close() throws IOException {
         for (LabMachine machine : machines()) {

@@ -25,14 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** This computer's own loopback addresses. */
+/** Connects machines through the host's loopback addresses. */
 final class LoopbackWiring implements Wiring {
     private final LoopbackBlocks blocks;
     private final Topology topology;
     private final List<SharedAddress> shared = new ArrayList<>();
     private final Map<String, LabMachine> machines = new ConcurrentHashMap<>();
 
-    /** Of machines that are cut off. */
+    /** The filled accept queues of isolated machines, by machine name. */
     private final Map<String, FullQueues> queues = new ConcurrentHashMap<>();
 
     private LoopbackWiring(LoopbackBlocks blocks, Topology topology) {
@@ -40,11 +40,7 @@ final class LoopbackWiring implements Wiring {
         this.topology = topology;
     }
 
-    /**
-     * Takes addresses for a topology.
-     *
-     * @param reason why it has no networks, for people
-     */
+    /** Reserves loopback addresses for a topology. @param reason a message explaining why there are no networks */
     static LoopbackWiring reserve(Topology written, String reason) throws IOException {
         LoopbackBlocks blocks = LoopbackBlocks.reserve(written.networks().values());
         LoopbackTopology plan = new LoopbackTopology(written, blocks.map());
@@ -60,7 +56,7 @@ final class LoopbackWiring implements Wiring {
         }
     }
 
-    /** With the addresses that it has here. */
+    /** Returns the topology with its loopback addresses. */
     Topology topology() {
         return topology;
     }
@@ -84,17 +80,17 @@ final class LoopbackWiring implements Wiring {
         return machine != null && machine.isOn() && !machine.isFrozen();
     }
 
-    /** One that does nothing and takes no connections is as silent as behind a pulled cable. */
+    /** Simulates an unplugged cable by suspending the machine and filling its accept queues. */
     @Override
     public Trouble isolate(LabMachine machine) throws IOException {
         if (!machine.isOn()) {
-            throw new IOException(machine.name() + " is off, and heard by nobody");
+            throw new IOException(machine.name() + " is off and already unreachable");
         }
         machine.signalAll(Signal.STOP);
         reopen(machine.name());
         queues.put(machine.name(), FullQueues.at(places(machine)));
         return new Trouble(
-                machine.name() + " is cut off: it stands still, for there are no cables here",
+                machine.name() + " is cut off: it is suspended, because this lab has no cables",
                 machine::isFrozen);
     }
 
@@ -130,8 +126,9 @@ final class LoopbackWiring implements Wiring {
     @Override
     public Cables cables() throws IOException {
         throw new IOException(
-                "this lab is on loopback addresses, which have no cables: `aplomb lab cut MACHINE`"
-                        + " cuts one off from all others, and `aplomb lab pause` has one hang");
+                "this lab is on loopback addresses, which have no cables: `aplomb lab"
+ + " cut MACHINE` cuts one off from all others, and `aplomb lab pause`"
+ + " suspends one");
     }
 
     @Override
@@ -147,7 +144,7 @@ final class LoopbackWiring implements Wiring {
                 .toList();
     }
 
-    /** An address is with the service that listens there. */
+    /** Returns whether the service is running and listens on the address. */
     private static boolean has(LabService service, IpAddress address) {
         return service.isAlive()
                 && service.plan()

@@ -11,44 +11,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** What connects the machines of a lab. */
+/** The network that connects the machines of a lab. */
 sealed interface Wiring extends Closeable permits Wiring.Bridges, LoopbackWiring {
 
-    /**
-     * A machine that is off.
-     *
-     * @param disk with its files
-     * @param addresses with prefix lengths, one for each network, empty for none
-     */
+    /** Creates a powered-off machine. @param disk the directory that holds its files @param addresses one per network, with prefix length; an empty string if it is not on that network */
     LabMachine machine(
             MachinePlan plan, int number, Path disk, List<Path> layers, List<String> addresses)
             throws IOException;
 
-    /**
-     * Something that was done to a machine.
-     *
-     * @param text for people
-     * @param lasts whether it is still so
-     */
+    /** An injected fault. @param text a description for the user @param lasts whether the fault is still active */
     record Trouble(String text, BooleanSupplier lasts) {}
 
-    /** Has nothing of a machine arrive anywhere, and nothing arrive there. */
+    /** Blocks all traffic to and from a machine. */
     Trouble isolate(LabMachine machine) throws IOException;
 
-    /** Undoes all that was done. */
+    /** Removes all injected faults. */
     void heal() throws IOException;
 
-    /**
-     * What can be pulled, cut and slowed one by one.
-     *
-     * @throws IOException with the reason, where there is nothing of the kind
-     */
+    /** Returns the individually controllable links. @throws IOException with the reason, if this wiring has none */
     Cables cables() throws IOException;
 
-    /** The names of the machines that have an address now. */
+    /** Returns the names of the machines that currently hold an address. */
     List<String> holders(IpAddress address, List<LabMachine> machines) throws IOException;
 
-    /** A network for each of the topology's. */
+    /** One bridge for each network of the topology. */
     record Bridges(Cables cables) implements Wiring {
         @Override
         public LabMachine machine(

@@ -1,4 +1,4 @@
-/** Several machines on one: the demo and the tests' playground. */
+/** Simulates several machines on one host, for the demo and for tests. */
 @NullMarked
 package io.aplomb.lab;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines of a lab, and what happens to them. */
+/** Tests lab machines and fault injection. */
 @Timeout(240)
 final class LabTest {
     private static final String TWO =
@@ -78,7 +78,7 @@ final class LabTest {
                 assertThat(connectMs(lab.machine("b"))).isLessThan(2 * DELAY_MS);
                 lab.slow(lab.machine("a"), Duration.ofMillis(DELAY_MS));
                 assertThat(lab.troubles()).hasSize(1);
-                // There and back; a busy computer only adds to it.
+                // The delay applies in both directions; a busy host only adds to it.
                 assertThat(connectMs(lab.machine("b"))).isGreaterThanOrEqualTo(2 * DELAY_MS);
                 lab.heal();
                 assertThat(connectMs(lab.machine("b"))).isLessThan(2 * DELAY_MS);
@@ -89,10 +89,10 @@ final class LabTest {
         }
     }
 
-    /** How long a connection to the first machine takes to be made. */
+    /** Returns the time taken to connect to the first machine. */
     private static long connectMs(LabMachine from) throws IOException {
         try (Socket socket = from.call(Socket::new)) {
-            // An unbound socket of Java has no descriptor yet: binding makes it, in that network.
+            // An unbound Java socket has no descriptor yet; binding creates it in that namespace.
             from.call(
                     () -> {
                         socket.bind(null);

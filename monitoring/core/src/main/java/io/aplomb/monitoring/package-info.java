@@ -1,7 +1,4 @@
-/**
- * Monitored services, after Mon (mon(8)): when each is asked, what its answers mean, who is told,
- * and how available it was. Pure: time and results come in, effects go out.
- */
+/** Service monitoring modelled on Mon (mon(8)): check scheduling, result evaluation, alerting and availability. Performs no I/O: it takes the time and results, and returns effects. */
 @NullMarked
 package io.aplomb.monitoring;
 

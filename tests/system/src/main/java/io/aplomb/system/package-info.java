@@ -1,4 +1,4 @@
-/** The program seen from outside: architecture, wire and end-to-end tests. */
+/** Black-box tests of the program: architecture, wire and end-to-end tests. */
 @NullMarked
 package io.aplomb.system;
 

@@ -29,10 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What an administrator does on a day that is not quiet, through the console's pages in a real
- * browser: on a load balancer with two web servers, and the monitor that watches them.
- */
+/** Tests an administrator's handling of incidents through the console in a real browser, on a load balancer with two web servers and a monitor that watches them. */
 @Timeout(180)
 class AdministratorsDayTest {
 
@@ -133,7 +130,7 @@ class AdministratorsDayTest {
     private void logIn() throws Exception {
         browser.go(console);
         browser.await("Token");
-        browser.problems(); // it asked who we are, and that was refused
+        browser.problems(); // the page's initial session query was refused
         Path token = folder.resolve("state/console/admin-token");
         browser.fill("input[name=token]", Files.readString(token).strip());
         browser.press("Log in");
@@ -143,14 +140,14 @@ class AdministratorsDayTest {
 
     private void seeServerDie() throws IOException {
         web2.close();
-        browser.await("shop/web2 is down; 1 of 2 servers serve");
+        browser.await("shop/web2 is down; 1 of 2 servers are up");
         browser.await("web/second is down");
         assertThat(names()).containsOnly("web1");
     }
 
     private void readTimeline() throws IOException {
         browser.press("Incidents");
-        // Who noticed first, balancer or monitor, heads the incident.
+        // The incident is headed by whichever noticed first, the balancer or the monitor.
         browser.await("shop/web2");
         web2 = Origin.listening("web2", "127.0.0.1", web2Port, null);
         browser.press("Platform");
@@ -175,7 +172,7 @@ class AdministratorsDayTest {
 
     private void applyAndRollBack() throws IOException {
         browser.press("Configuration");
-        browser.pressIn(".desk nav ul", "alone");
+        browser.pressIn(".config-layout nav ul", "alone");
         browser.until("its text", () -> draft().contains("default_backend shop"));
         String before = draft();
         String rule = "http-response set-header x-tried yes";
@@ -187,8 +184,8 @@ class AdministratorsDayTest {
         browser.until("it is history", () -> browser.text(".versions").contains("try it"));
         assertThat(page().head()).contains("x-tried: yes");
 
-        browser.press("Go back to it 1");
-        browser.pressIn("dialog footer", "Go back");
+        browser.press("Roll back to this version 1");
+        browser.pressIn("dialog footer", "Roll back");
         browser.pressIn("dialog footer", "Close");
         browser.until("the text of before", () -> draft().equals(before));
         assertThat(page().head()).doesNotContain("x-tried");
@@ -196,12 +193,12 @@ class AdministratorsDayTest {
 
     private void readAvailability() {
         browser.press("Availability");
-        browser.until("figures", () -> browser.texts(".availabilities tbody tr").size() == 2);
+        browser.until("availability rows", () -> browser.texts(".availabilities tbody tr").size() == 2);
         assertThat(browser.text(".availabilities tbody tr")).contains("web/second");
         assertThat(browser.text(".availabilities td:nth-of-type(5)")).as("outages").isEqualTo("1");
     }
 
-    /** A script does not pause between one step and the next. */
+    /** Adds and deletes a server as a script would, without pausing between steps. */
     private void addAndDeleteByScript() throws Exception {
         post(
                 "servers/shop",
@@ -230,7 +227,7 @@ class AdministratorsDayTest {
         long pid = Long.parseLong(Files.readString(folder.resolve("proxy.pid")).strip());
         assertThat(ProcessHandle.of(pid).orElseThrow().destroyForcibly()).isTrue();
         browser.await("The proxy process on alone has died");
-        browser.await("No load balancer runs");
+        browser.await("No load balancer is running");
     }
 
     private String draft() {
@@ -248,7 +245,7 @@ class AdministratorsDayTest {
         return client.get("http://127.0.0.1:" + shopPort + "/", "");
     }
 
-    /** Who answers four clients in a row. */
+    /** Returns the servers that respond to four successive clients. */
     private List<String> names() throws IOException {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -257,7 +254,7 @@ class AdministratorsDayTest {
         return names;
     }
 
-    /** A process of this machine; its log. */
+    /** Starts a local process and returns its log. */
     private Path launch(String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(Launcher.built().toString()));
         command.addAll(List.of(words));

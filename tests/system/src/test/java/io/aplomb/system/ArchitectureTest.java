@@ -18,14 +18,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * docs/ARCHITECTURE.md as a test: arrows go down only, pure modules stay pure, packages know no
- * cycles.
- */
+/** Enforces docs/ARCHITECTURE.md: dependencies point only downward, pure modules stay pure, and packages have no cycles. */
 class ArchitectureTest {
     private static final String ROOT = "io.aplomb.";
 
-    /** Which modules each module may name. */
+    /** The modules that each module may depend on. */
     private static final Map<String, Set<String>> ARROWS =
             Map.ofEntries(
                     entry("base", Set.of()),
@@ -133,13 +130,13 @@ class ArchitectureTest {
         slices().matching(ROOT + "(**)")
                 .should()
                 .beFreeOfCycles()
-                // A module's root package is its face: it wires the packages below it, and they
-                // speak in its words.
+                // A module's root package is its facade: it wires the subpackages, which use its
+                // types.
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAPackage(ROOT + "*"))
                 .check(CLASSES);
     }
 
-    /** The module of a class of ours; empty for one of others. */
+    /** Returns the module of a project class, or empty for a third-party class. */
     private static String module(JavaClass type) {
         String name = type.getBaseComponentType().getPackageName() + ".";
         if (!name.startsWith(ROOT)) {

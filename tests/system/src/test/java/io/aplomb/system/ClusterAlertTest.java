@@ -16,10 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Who is told what when machines die: a script of each event once, whichever machine tells it; a
- * webhook of one cause for all of them.
- */
+/** Tests the alerts when machines fail: a script is called once per event, from whichever machine, and a webhook once per root cause. */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterAlertTest {
     private static final String SCRIPT = "/run/alert.sh";
@@ -29,7 +26,7 @@ class ClusterAlertTest {
 
     @TempDir private Path folder;
 
-    /** One call of the script. */
+    /** One invocation of the script. */
     private record Call(long number, String what) {}
 
     @Test
@@ -65,7 +62,7 @@ class ClusterAlertTest {
     }
 
     private static void placeScript(LabMachine machine) throws Exception {
-        // as whatever user it runs
+        // accessible to whichever user runs the script
         machine.must("mkdir", "-m", "777", "/run/alerts");
         String line =
                 "echo $CRM_alert_node_sequence $CRM_alert_kind $CRM_alert_node $CRM_alert_rsc"
@@ -108,7 +105,7 @@ class ClusterAlertTest {
         lab.bootAgain(machine);
         placeScript(machine);
         cluster.awaitWell();
-        String recovered = "recovered: node %s is there again".formatted(machine.name());
+        String recovered = "recovered: node %s is back online".formatted(machine.name());
         lab.await(
                 "the end of the alarm",
                 () -> hooks.bodies().stream().skip(posted).anyMatch(has(recovered)));

@@ -8,11 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * People at all machines of a cluster read the configuration and change it, at the daemons' own
- * sockets, while leaders are killed and cut off; then what they were told is examined. Each step
- * waits for what is to be seen, so how long things take changes what is tried, not what is right.
- */
+/** Tests that the configuration is linearizable. Clients on all machines read and change it through the daemons' sockets while leaders are killed and partitioned, and the recorded history is then checked. Each step waits for an observable condition, so timing affects coverage but not correctness. */
 class ClusterConfigurationTest {
     @TempDir private Path folder;
 
@@ -53,7 +49,7 @@ class ClusterConfigurationTest {
         cluster.awaitReadings();
     }
 
-    /** Long enough for it to say that it cannot tell. */
+    /** Isolates the leader long enough for it to report that it cannot serve requests. */
     private static void leaderCutOff(ClusterLab lab, ConfiguredCluster cluster) throws Exception {
         LabMachine leader = cluster.leader();
         lab.isolate(leader);

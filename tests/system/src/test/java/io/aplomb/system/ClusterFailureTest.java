@@ -15,10 +15,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What may happen to a cluster of three machines under load, one thing after the other to the same
- * cluster, as in a bad week. After each everything is active exactly once and nothing is lost.
- */
+/** Applies a series of failures to one three-machine cluster under load. After each, every resource must be active exactly once and no change may be lost. */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 @TestInstance(Lifecycle.PER_CLASS)
 class ClusterFailureTest {
@@ -127,7 +124,7 @@ class ClusterFailureTest {
             lab.loseFrames(other, holder);
         }
         cluster.awaitTakeover(holder);
-        tell("hears nobody");
+        tell("receives nothing");
         lab.heal();
         cluster.awaitWell();
     }

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines that come by themselves, networks that come and go, and what is left of a cluster. */
+/** Tests machines that join by themselves, networks that are added and removed, and recovery after losing the majority. */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterMembersTest {
     @TempDir private Path folder;
 
-    /** Of the first machines; the others have a daemon and no cluster. */
+    /** Forms a cluster of the first machines. The others run a daemon without a cluster. */
     private ClusterLab formed(int machines, int members) throws Exception {
         List<String> names = List.of("n1", "n2", "n3").subList(0, machines);
         ClusterLab lab =
@@ -61,7 +61,7 @@ class ClusterMembersTest {
             lab.tell(n3, "cluster", "join", n1.address(), "-p", token);
             awaitStatus(lab, n1, "Online: [ n1 n2 n3 ]");
             Outcome again = lab.ask(n3, "cluster", "join", n1.address(), "-p", token);
-            assertThat(again.output()).contains("belongs to the cluster 'members' already");
+            assertThat(again.output()).contains("already a member of the cluster 'members'");
 
             lab.tell(
                     n1,
@@ -130,7 +130,7 @@ class ClusterMembersTest {
         }
     }
 
-    /** Each was alone while the other one was off: what the second one did is what counts. */
+    /** Each machine ran alone while the other was off. The second one's changes win. */
     @Test
     void bothWentOnAlone_theFirstOneRunsNothingUntilTheyMeet_andGivesWay() throws Exception {
         try (ClusterLab lab = formed(2, 2)) {
@@ -156,7 +156,7 @@ class ClusterMembersTest {
             lab.isolate(n2);
             awaitDaemon(lab, n2);
             lab.tell(n2, "cluster", "start");
-            awaitStatus(lab, n2, "n1 may have gone on since");
+            awaitStatus(lab, n2, "n1 may have continued on its own since");
             awaitStatus(lab, n2, "aplomb stonith confirm n1");
             lab.heal();
             awaitStatus(lab, n2, "Online: [ n1 n2 ]");
@@ -182,7 +182,7 @@ class ClusterMembersTest {
                     "both feed it", () -> lab.tell(n1, "property").contains("have-watchdog: true"));
             lab.tell(n1, "property", "unset", "watchdog-device");
             lab.await(
-                    "nobody does", () -> lab.tell(n1, "property").contains("have-watchdog: false"));
+                    "have-watchdog is false", () -> lab.tell(n1, "property").contains("have-watchdog: false"));
             assertThat(Files.readString(dog)).contains("V");
         }
     }

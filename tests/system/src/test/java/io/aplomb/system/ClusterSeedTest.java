@@ -18,10 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The scripts of courses and of the thesis, as they stand, through links named as the programs they
- * call, on machines named as theirs.
- */
+/** Runs the unmodified scripts from the courses and the thesis, through links named like the programs they call, on machines with the same names. */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterSeedTest {
     private static final Path SEEDS =
@@ -50,7 +47,7 @@ class ClusterSeedTest {
         return folder.resolve("links");
     }
 
-    /** Runs the lines of a script one by one; those that failed, with what was said. */
+    /** Runs a script line by line and returns the failed lines with their output. */
     private Map<String, String> failures(ClusterLab lab, String script) throws IOException {
         Map<String, String> failures = new LinkedHashMap<>();
         for (String line : Files.readAllLines(SEEDS.resolve(script))) {

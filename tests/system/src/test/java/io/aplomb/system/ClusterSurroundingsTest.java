@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the machines around a cluster under load may do: wrong clocks, full disks. */
+/** Tests a cluster under load with faults in its environment: wrong clocks and full disks. */
 @EnabledIfEnvironmentVariable(named = "CLUSTER_LAB", matches = "yes")
 class ClusterSurroundingsTest {
     private static final long DAY_S = 86_400;
@@ -60,7 +60,7 @@ class ClusterSurroundingsTest {
                 LabMachine holder = cluster.holder();
                 Path filler = holder.folder().resolve("state/filler");
                 holder.run("dd", "if=/dev/zero", "of=" + filler, "bs=64k");
-                // As long as some changes take that this machine cannot write down.
+                // Wait for several changes that this machine cannot persist.
                 cluster.awaitChanges(10);
                 cluster.awaitTakeover(holder);
                 cluster.assertNeverTwice();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code aplomb configuration} with a load balancer that runs, as its page shows it. */
+/** Tests {@code aplomb configuration} against a running load balancer, following its documentation page. */
 @Timeout(240)
 class ConfigurationTest {
     private static final String PAGE = "docs/configuration.md";
@@ -38,7 +38,7 @@ class ConfigurationTest {
         String text = DocumentedFile.text(PAGE, "haproxy.cfg").replace(PORT, "" + port);
         List<String> page = session();
         try (RunningProxy proxy = RunningProxy.serving(folder, text, port, environment())) {
-            // It serves clients before it opens its desk to commands.
+            // The proxy serves clients before it opens its control socket.
             Path desk = folder.resolve("run/proxy-" + proxy.process().pid() + ".sock");
             Patience.await("its desk", () -> Files.exists(desk), desk::toString);
             StringBuilder seen = new StringBuilder();
@@ -53,7 +53,7 @@ class ConfigurationTest {
         }
     }
 
-    /** The lines of all blocks in which somebody types, in their order. */
+    /** Returns the lines of all the page's shell session blocks, in order. */
     private static List<String> session() throws IOException {
         return Pattern.compile("```\n(\\$ .*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(ProjectFolder.root().resolve(PAGE)))
@@ -66,7 +66,7 @@ class ConfigurationTest {
         return TIME.matcher(text).replaceAll("TIME");
     }
 
-    /** It has no tabs, and no blanks at the end of a line. */
+    /** Normalizes output like the page, which has no tabs or trailing whitespace. */
     private String likeAPage(String text) {
         return text.replace(folder.toString(), "/etc/haproxy")
                 .replace("" + port, PORT)

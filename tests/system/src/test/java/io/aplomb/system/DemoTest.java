@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The demonstration a newcomer starts first. */
+/** Tests the introductory demonstration. */
 @Timeout(600)
 class DemoTest {
     private static final int LIMIT_S = 480;
@@ -63,11 +63,11 @@ class DemoTest {
             var _ = child.onExit().get(LIMIT_S, SECONDS);
         }
         try (var left = Files.list(folder)) {
-            assertThat(left).as("folders of the demonstration").isEmpty();
+            assertThat(left).as("directories of the demonstration").isEmpty();
         }
     }
 
-    /** Its temporary files are in the test's own folder. */
+    /** Returns a process builder whose temporary files go to the test's directory. */
     private ProcessBuilder builder(String path) {
         ProcessBuilder builder =
                 new ProcessBuilder(Launcher.built().toString(), "demo", "--once")

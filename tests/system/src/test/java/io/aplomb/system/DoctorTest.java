@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The way there and back of docs/doctor.md, on a machine with a network and an /etc of its own. */
+/** Follows docs/doctor.md, applying and undoing its fixes, on a machine with its own network and /etc. */
 @Timeout(200)
 class DoctorTest {
     private static final String PAGE = "docs/doctor.md";
     private static final int LIMIT_S = 180;
 
-    /** Its files are listed before and after; shadow's tools keep a copy of their last file. */
+    /** Lists the machine's files before and after. The shadow tools keep a backup of the file they last changed. */
     private static final String MACHINE =
             """
             hostname lb1
@@ -77,7 +77,7 @@ class DoctorTest {
         builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
         builder.environment().put("APLOMB_STATE", folder.resolve("state/cluster").toString());
         builder.environment().put("LANG", "C.UTF-8");
-        // eight short calls: the better compiler costs more time than it saves
+        // eight short runs: the optimizing compiler costs more time than it saves
         builder.environment().put("APLOMB_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         Process machine = builder.start();
         boolean ended = machine.waitFor(LIMIT_S, TimeUnit.SECONDS);
@@ -93,7 +93,7 @@ class DoctorTest {
         assertThat(read("after")).isEqualTo(read("before"));
     }
 
-    /** What the page shows that the doctor says. */
+    /** Returns the doctor output that the page shows. */
     private static String shown() throws Exception {
         String page = Files.readString(ProjectFolder.root().resolve(PAGE));
         String start = "$ aplomb doctor\n";

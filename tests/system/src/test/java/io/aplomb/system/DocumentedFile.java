@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/** A file that a page of the documentation shows, in a block with a line {@code # NAME}. */
+/** Extractor for a file shown in a documentation page, in a block with a line {@code # NAME}. */
 final class DocumentedFile {
     private static final String FENCE = "```";
 
     private DocumentedFile() {}
 
-    /** What the reader would copy. */
+    /** Returns the text that a reader would copy. */
     static String text(String page, String name) throws IOException {
         List<String> lines = Files.readAllLines(ProjectFolder.root().resolve(page));
         int named = lines.indexOf("# " + name);

@@ -24,10 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/**
- * The infrastructure of the exercise of Module 16, with the files that docs/vrrp.md shows: the load
- * balancers LB1 and LB2, two web servers and a client.
- */
+/** Lab for the Module 16 exercise, with the files from docs/vrrp.md: load balancers LB1 and LB2, two web servers and a client. */
 final class ExerciseRoom implements Closeable {
     private static final String PAGE = "docs/vrrp.md";
     private static final String ADDRESS = "192.168.1.100";
@@ -83,7 +80,7 @@ final class ExerciseRoom implements Closeable {
                         shown("/etc/keepalived/notify.sh", "LB1 and LB2: ")),
                 List.of("haproxy", "keepalived"),
                 List.of(
-                        // As the packages of both programs leave it.
+                        // As the packages of both programs would create them.
                         new ServicePlan(
                                 "folders",
                                 "mkdir -p /run/haproxy /var/lib/haproxy",
@@ -105,7 +102,7 @@ final class ExerciseRoom implements Closeable {
         String _ = lb(number).must(words);
     }
 
-    /** Starts both services of a balancer as the exercise does. */
+    /** Starts both services of a balancer, as in the exercise. */
     void start(int number) throws IOException {
         haproxy(number);
         run(number, "keepalived");
@@ -116,7 +113,7 @@ final class ExerciseRoom implements Closeable {
         run(number, "haproxy", "-D", "-f", "/etc/haproxy/haproxy.cfg");
     }
 
-    /** Who answers the client at the virtual IP. */
+    /** Returns the servers that respond to the client at the virtual IP. */
     List<String> answers(int times) throws IOException {
         List<String> answers = new ArrayList<>();
         for (int i = 0; i < times; i++) {
@@ -131,7 +128,7 @@ final class ExerciseRoom implements Closeable {
         return answers;
     }
 
-    /** Waits until that balancer has the virtual IP, and the other one has not. */
+    /** Waits until only this balancer holds the virtual IP. */
     void awaitOnlyHolder(int number) throws Exception {
         IpAddress address = IpAddress.parse(ADDRESS);
         await(
@@ -141,7 +138,7 @@ final class ExerciseRoom implements Closeable {
                                 && !lb(3 - number).addresses().contains(address));
     }
 
-    /** Waits until notify.sh of a balancer has noted something. */
+    /** Waits until a balancer's notify.sh has logged the text. */
     void awaitNote(int number, String text) throws Exception {
         await(text, () -> lb(number).run("cat", NOTES).output().contains(text));
     }

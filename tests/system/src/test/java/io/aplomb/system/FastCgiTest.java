@@ -23,16 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The configuration for PHP of docs/load-balancer.md before a real {@code php-fpm}: applications
- * notice no difference to HAProxy, nor do their clients.
- */
+/** Tests the PHP configuration of docs/load-balancer.md with a real {@code php-fpm}. Neither applications nor clients may see a difference from HAProxy. */
 @Timeout(120)
 class FastCgiTest {
 
     private static final String PAGE = "docs/load-balancer.md";
 
-    /** Tells what it was asked; ports and the balancer's name differ by nature. */
+    /** Script that prints the request it received, except ports and the balancer's name, which necessarily differ. */
     private static final String INDEX =
             """
             <?php
@@ -57,7 +54,7 @@ class FastCgiTest {
             }
             """;
 
-    /** Two servers whose checks come to different ends. */
+    /** Two servers whose checks have different results. */
     private static final String CHECKED =
             """
             backend answering
@@ -73,7 +70,7 @@ class FastCgiTest {
                 server s %1$s proto fcgi check inter 500
             """;
 
-    /** How a body is framed, and when: nobody beyond the connection sees them. */
+    /** Fields for body framing and timing, which are not visible beyond the connection. */
     private static final Set<String> OF_THE_CONNECTION =
             Set.of("date", "content-length", "transfer-encoding", "connection");
 
@@ -126,7 +123,7 @@ class FastCgiTest {
                 .replace("/var/www/html", folder.resolve("www").toString());
     }
 
-    /** Status, fields and body of an answer. */
+    /** Status, fields and body of a response. */
     private record Answer(int status, Map<String, String> fields, String body) {
 
         static Answer of(HttpResponse<String> response) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** {@code aplomb lab}, as docs/lab.md shows it. */
+/** Tests {@code aplomb lab} as described in docs/lab.md. */
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 class LabCommandTest {
@@ -33,7 +33,7 @@ class LabCommandTest {
 
     private static final int NOBODY = 65534;
 
-    /** As an ordinary user. */
+    /** Command prefix for running as an unprivileged user. */
     private static final List<String> NO_RIGHTS =
             List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups");
 
@@ -52,10 +52,10 @@ class LabCommandTest {
 
     @AfterEach
     void nothingIsLeft() throws Exception {
-        // Each by whoever started it; the other one is not there.
+        // Each lab is removed by the user who started it; the other one does not exist.
         var _ = run(List.of(), "aplomb lab down tp5");
         var _ = run(NO_RIGHTS, "aplomb lab down my");
-        if (Files.exists(labs())) { // a test that was skipped has made none
+        if (Files.exists(labs())) { // a skipped test has created none
             assertThat(labs()).isEmptyDirectory();
         }
     }
@@ -88,7 +88,7 @@ class LabCommandTest {
         return outcome.output();
     }
 
-    /** The commands of the page's walk through the exercise, in their order. */
+    /** Returns the commands of the page's walkthrough of the exercise, in order. */
     private static List<String> exercise() throws IOException {
         String page = Files.readString(ProjectFolder.root().resolve(PAGE));
         String section = page.substring(page.indexOf("## The exercise TP5"));
@@ -134,7 +134,7 @@ class LabCommandTest {
         Files.setAttribute(folder, "unix:uid", NOBODY);
         assumeTrue(
                 run(NO_RIGHTS, "aplomb --version").exitCode() == 0,
-                "other users may not read the project's folder");
+                "other users may not read the project's directory");
         Path file = folder.resolve("my.yaml");
         Files.writeString(file, DocumentedFile.text(PAGE, "my.yaml"));
         String status = must(NO_RIGHTS, "aplomb lab up " + file + option);

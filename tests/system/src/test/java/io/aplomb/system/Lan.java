@@ -31,11 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Machines of a lab on which virtual routers run. On the first cable machine 1 has the interface
- * {@code eth0} with MAC 02:00:00:00:00:01 and the addresses 192.168.1.11 and fd00::11, machine 2
- * those with a 2, and so on; on the second {@code eth1} and 192.168.2.11.
- */
+/** Lab machines for virtual router tests. On the first network, machine 1 has the interface {@code eth0} with MAC 02:00:00:00:00:01 and the addresses 192.168.1.11 and fd00::11; machine 2 has those ending in 2, and so on. On the second network, machine 1 has {@code eth1} with 192.168.2.11. */
 final class Lan implements AutoCloseable {
     private static final int SERVICE_PORT = 7777;
     private static final int ANSWER_LIMIT_MS = 1_000;
@@ -43,16 +39,12 @@ final class Lan implements AutoCloseable {
     private final Path folder;
     private final Lab lab;
 
-    /** Machines on one cable. */
+    /** Creates machines on one network. */
     Lan(Path folder, int machines) throws Exception {
         this(folder, machines, 1);
     }
 
-    /**
-     * Makes them.
-     *
-     * @param folder for configurations and logs; all logs are shown when something does not come
-     */
+    /** Creates the machines. @param folder the directory for configurations and logs; all logs are shown if a wait times out */
     Lan(Path folder, int machines, int cables) throws Exception {
         RequiredRights.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
@@ -96,7 +88,7 @@ final class Lan implements AutoCloseable {
         return lab.machine(name(number));
     }
 
-    /** Runs this program as keepalived on a machine; its log is {@link #log} of the machine. */
+    /** Runs Aplomb as keepalived on a machine, logging to the machine's {@link #log}. */
     LabProcess aplomb(int machine, String configuration, String... options) throws IOException {
         Path file = Files.writeString(configuration(machine), configuration);
         List<String> words = new ArrayList<>(List.of(Launcher.built().toString(), "vrrp", "-n"));
@@ -105,12 +97,12 @@ final class Lan implements AutoCloseable {
         return start(machine, log(machine), words.toArray(String[]::new));
     }
 
-    /** Where a process on a machine writes its id. */
+    /** Returns the PID file of a machine's process. */
     Path pidFile(int machine) {
         return folder.resolve(machine + ".pid");
     }
 
-    /** The folder for temporary files of what runs on a machine. */
+    /** Returns the directory for a machine's temporary files. */
     Path temporary(int machine) throws IOException {
         return Files.createDirectories(folder.resolve(machine + "-tmp"));
     }
@@ -133,16 +125,16 @@ final class Lan implements AutoCloseable {
                 folder.resolve(machine + "-vrrp.pid").toString());
     }
 
-    /** Gives a process of this program on a machine another configuration by SIGHUP. */
+    /** Reloads an Aplomb process with a new configuration by SIGHUP, and waits for the expected log line. */
     void reload(int machine, LabProcess process, String configuration, String answer)
             throws Exception {
         long before = said(machine, answer);
         var _ = Files.writeString(configuration(machine), configuration);
         process.signal(Signal.HUP);
-        await("machine " + machine + " says " + answer, () -> said(machine, answer) > before);
+        await("machine " + machine + " logs " + answer, () -> said(machine, answer) > before);
     }
 
-    /** How many lines of a machine's log hold that. */
+    /** Returns the number of lines in a machine's log that contain the text. */
     long said(int machine, String text) throws IOException {
         return Files.readAllLines(log(machine)).stream()
                 .filter(line -> line.contains(text))
@@ -157,7 +149,7 @@ final class Lan implements AutoCloseable {
         return folder.resolve(machine + ".log");
     }
 
-    /** A service on a machine, on all its addresses, that tells the machine's number. */
+    /** Starts a service on all addresses of a machine that responds with the machine's number. */
     void serve(int machine) throws IOException {
         LabProcess _ =
                 start(
@@ -168,12 +160,12 @@ final class Lan implements AutoCloseable {
                         "SYSTEM:echo " + machine);
     }
 
-    /** Which machine's service answers a client on another machine; empty when none does. */
+    /** Returns the number of the machine whose service responds to a client, or an empty string. */
     String answers(int client, String address) throws IOException {
         return answers(client, address, SERVICE_PORT, ANSWER_LIMIT_MS);
     }
 
-    /** What a service tells a client on a machine that only connects; empty when none does. */
+    /** Connects from a machine and returns what the service sends, or an empty string on failure. */
     String answers(int client, String address, int port, int limitMs) throws IOException {
         try (Socket socket = connect(client, address, port, limitMs)) {
             return new String(socket.getInputStream().readAllBytes(), US_ASCII).strip();
@@ -182,7 +174,7 @@ final class Lan implements AutoCloseable {
         }
     }
 
-    /** Connects a client on a machine; the limit is also that of each answer. */
+    /** Connects from a machine. The time limit also applies to each read. */
     Socket connect(int client, String address, int port, int limitMs) throws IOException {
         SocketChannel channel = machine(client).call(SocketChannel::open);
         try {
@@ -196,7 +188,7 @@ final class Lan implements AutoCloseable {
         }
     }
 
-    /** Records what a machine hears on its first cable, from now on. */
+    /** Starts capturing packets on a machine's first network. */
     Wiretap tap(int machine) throws Exception {
         Path capture = folder.resolve(machine + ".pcap");
         List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\""));
@@ -208,24 +200,24 @@ final class Lan implements AutoCloseable {
         return new Wiretap(capture);
     }
 
-    /** Starts a program on a machine; it is ended with the machines. */
+    /** Starts a program on a machine. It is stopped with the machines. */
     LabProcess start(int machine, String name, String... words) throws IOException {
         return start(machine, folder.resolve(machine + "-" + name + ".log"), words);
     }
 
-    /** Starts a program on a machine, its output into a file. */
+    /** Starts a program on a machine, with its output redirected to a file. */
     private LabProcess start(int machine, Path log, String... words) throws IOException {
         return machine(machine).start(List.of(words), log);
     }
 
-    /** Runs a program on a machine to its end; what it printed, errors left out. */
+    /** Runs a program on a machine and returns its standard output. */
     String output(int machine, String... words) throws IOException {
         List<String> quiet = new ArrayList<>(List.of("sh", "-c", "exec \"$0\" \"$@\" 2>/dev/null"));
         quiet.addAll(List.of(words));
         return machine(machine).run(quiet).output();
     }
 
-    /** Runs a program on a machine that must succeed; gives what it printed. */
+    /** Runs a program on a machine, requires it to succeed, and returns its output. */
     String run(int machine, String... words) throws IOException {
         return machine(machine).must(words);
     }
@@ -239,7 +231,7 @@ final class Lan implements AutoCloseable {
         return machine(machine).addresses().contains(IpAddress.parse(address));
     }
 
-    /** Waits until that machine, and of the first ones no other, holds an address. */
+    /** Waits until {@code holder} is the only one of the first {@code machines} machines with the address. */
     void awaitOnlyHolder(int holder, int machines, String address) throws Exception {
         await("machine " + holder + " holds " + address, () -> holds(holder, address));
         for (int machine = 1; machine <= machines; machine++) {
@@ -257,20 +249,20 @@ final class Lan implements AutoCloseable {
                 () -> answers(client, address).equals(wanted));
     }
 
-    /** Waits until a machine's log says something. */
+    /** Waits until a machine's log contains the text. */
     void awaitLog(int machine, String text) throws Exception {
         await(
-                "machine " + machine + " says " + text,
+                "machine " + machine + " logs " + text,
                 () -> Files.readString(log(machine)).contains(text));
     }
 
-    /** Waits until a process has ended by itself, or was asked to, with that exit code. */
+    /** Waits until a process exits, and asserts its exit code. */
     void awaitExit(LabProcess process, int exitCode) throws Exception {
         await("the end of " + process.logFile(), () -> !process.isAlive());
         assertThat(process.exitCode()).as("%s", process.logFile()).contains(exitCode);
     }
 
-    /** Waits until something is so; tells all logs when it is not. */
+    /** Waits for a condition. Shows all logs on timeout. */
     void await(String wanted, Probe probe) throws Exception {
         Patience.await(wanted, probe, this::logs);
     }
@@ -287,7 +279,7 @@ final class Lan implements AutoCloseable {
         return all.toString();
     }
 
-    /** Removes the machines with all that runs on them. */
+    /** Removes the machines and everything running on them. */
     @Override
     public void close() throws IOException {
         lab.close();

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** ./aplomb, made ready before the first test that needs it. */
+/** The ./aplomb launcher, prepared before the first test that needs it. */
 final class Launcher {
     private static @Nullable Path ready;
 
     private Launcher() {}
 
-    /** The script, with the jar behind it up to date and its cache trained: it starts at once. */
+    /** Returns the script, after updating its jar and training its AOT cache so that it starts quickly. */
     static synchronized Path built() {
         Path launcher = ready;
         if (launcher == null) {
@@ -33,7 +33,7 @@ final class Launcher {
         return launcher;
     }
 
-    /** Whether there is one, for this jar. */
+    /** Returns whether an up-to-date AOT cache exists for the jar. */
     private static boolean hasCache(Path target) {
         try {
             Path cache = target.resolve("aplomb.aot");
@@ -43,7 +43,7 @@ final class Launcher {
                                             Files.getLastModifiedTime(target.resolve("aplomb.jar")))
                             >= 0;
         } catch (IOException failure) {
-            throw new AssertionError("the jar is not there", failure);
+            throw new AssertionError("the jar is missing", failure);
         }
     }
 
@@ -59,7 +59,7 @@ final class Launcher {
             throw new AssertionError("the launcher does not start", failure);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while the launcher was made ready", stopped);
+            throw new AssertionError("interrupted while preparing the launcher", stopped);
         }
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** ./aplomb as a user calls it. */
+/** Tests ./aplomb as a user invokes it. */
 @Timeout(300)
 class LauncherTest {
     private static final Path LAUNCHER = ProjectFolder.root().resolve("aplomb");
@@ -191,7 +191,7 @@ class LauncherTest {
 
     @Test
     void process_ofTheProgram_isTheLaunchersOwn() throws Exception {
-        // The shell has become java: the id is the same, and no shell is left above it.
+        // The shell has exec'd java: the PID is the same, and no parent shell remains.
         Process program =
                 new ProcessBuilder(
                                 "/bin/sh",
@@ -219,7 +219,7 @@ class LauncherTest {
                         .start();
         Path name = Path.of("/proc/" + proxy.pid() + "/comm");
         try (var writer = Files.newBufferedWriter(configuration)) {
-            // It reads, and so does not listen yet.
+            // It is still reading its configuration, so it is not listening yet.
             assertThat(name).content().isNotEqualTo("haproxy\n");
             assertThat(name.resolveSibling("status"))
                     .content()
@@ -230,7 +230,7 @@ class LauncherTest {
                             .formatted(listener));
         }
         try {
-            // What pidof goes by.
+            // The name that pidof matches.
             while (!Files.readString(name.resolveSibling("cmdline")).startsWith("haproxy ")) {
                 Thread.onSpinWait();
             }

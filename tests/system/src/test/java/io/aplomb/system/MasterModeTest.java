@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proxy as a service manager and an administrator start, steer and replace it. */
+/** Tests starting, controlling and replacing the proxy as a service manager or administrator does. */
 @Timeout(300)
 class MasterModeTest {
     @TempDir private Path folder;
@@ -75,7 +75,7 @@ class MasterModeTest {
                         "there is no user", "Cannot raise FD limit", "'usesrc' in 'b' needs root");
         assertThat(ask("first", "reload")).startsWith("Success=1");
 
-        // With noreuseport it cannot bind by itself.
+        // With noreuseport, the new process cannot bind the port itself.
         Process second = start("ulimit-n 2147483647\n no strict-limits", replace);
         awaitSocket("second");
         assertThat(first.waitFor()).isZero();
@@ -162,7 +162,7 @@ class MasterModeTest {
         return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
     }
 
-    /** As where {@code /tmp} is mounted {@code noexec}. Only a process of its own shows that. */
+    /** Simulates {@code /tmp} mounted {@code noexec}, which requires a separate process. */
     @Test
     void proxy_withoutNettysNativeLibrary_serves() throws Exception {
         environment.put("JAVA_TOOL_OPTIONS", "-Dio.netty.transport.noNative=true");
@@ -209,7 +209,7 @@ class MasterModeTest {
         Patience.await(name + " listens", () -> answers(name), this::said);
     }
 
-    /** Its file is there before it listens. */
+    /** Returns whether the socket responds. Its file exists before it listens. */
     private boolean answers(String socket) {
         try {
             return !ask(socket, "show cli level").isEmpty();

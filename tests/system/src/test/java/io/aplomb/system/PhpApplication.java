@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** {@code php-fpm} with a few workers on a unix socket in a folder, and scripts beside it. */
+/** Test fixture that runs {@code php-fpm} with a few workers on a unix socket, in the directory of its scripts. */
 final class PhpApplication implements Closeable {
 
     private static final int LIMIT_S = 60;
@@ -65,7 +65,7 @@ final class PhpApplication implements Closeable {
         return application;
     }
 
-    /** Distributions put the version into its name. */
+    /** Finds the executable, whose name includes the version on most distributions. */
     private static Path program() throws IOException {
         try (Stream<Path> programs = Files.list(PROGRAMS)) {
             return programs.filter(path -> path.getFileName().toString().startsWith("php-fpm"))
@@ -80,7 +80,7 @@ final class PhpApplication implements Closeable {
             assertThat(process.isAlive() && System.nanoTime() < deadlineNs)
                     .as(Files.readString(folder.resolve("php-fpm.out")))
                     .isTrue();
-            // A pause; ends early only with the process.
+            // Pause, returning early only if the process exits.
             boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);
         }
     }
@@ -91,7 +91,7 @@ final class PhpApplication implements Closeable {
 
     @Override
     public void close() {
-        // Its workers end with it only when it is asked.
+        // Its workers exit with it only on a graceful stop.
         process.destroy();
         process.onExit().orTimeout(LIMIT_S, SECONDS).join();
     }

@@ -26,10 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Two nodes of a cluster, each with a load balancer and a virtual IP, and a witness, which has no
- * configuration. The console runs there: it shows all of them, and what it is told to do happens.
- */
+/** Tests the console on a cluster of two nodes, each with a load balancer and a virtual IP, and a witness without configuration. The console runs on the witness, shows all machines, and executes commands on them. */
 @Timeout(300)
 class PlatformTest {
 
@@ -100,7 +97,7 @@ class PlatformTest {
 
             drainNode(lab, desk);
 
-            // The cluster was set up there, but the others know each other too.
+            // The cluster was set up from that machine, but the others also know each other.
             lab.isolate(first);
             await(
                     lab,
@@ -111,14 +108,14 @@ class PlatformTest {
         }
     }
 
-    /** As a person does it: in a browser, on the console's page. */
+    /** Drains a node as an operator would, through the console in a browser. */
     private void drainNode(ClusterLab lab, LabMachine desk) throws Exception {
         String home = place(picture(desk));
         try (Passage passage = Passage.to(desk, CONSOLE_PORT);
                 Chromium browser = Chromium.start(folder.resolve("browser"))) {
             browser.go(passage.url());
             browser.await("Token");
-            browser.problems(); // it asked who we are, and that was refused
+            browser.problems(); // the page's initial session query was refused
             browser.fill("input[name=token]", Files.readString(token(desk)).strip());
             browser.press("Log in");
             browser.await("watched");
@@ -231,7 +228,7 @@ class PlatformTest {
                 .orElse("");
     }
 
-    /** Where the resource runs; empty for nowhere. */
+    /** Returns the machine on which the resource runs, or an empty string. */
     private static String place(Picture picture) {
         return Check.present(picture.cluster(), "cluster").resources().stream()
                 .flatMap(each -> each.nodes().stream())

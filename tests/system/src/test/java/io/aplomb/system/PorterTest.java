@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What stays root beside a proxy with a {@code user}: what it hands out, and what it does not. */
+/** Tests the privileged process that accompanies a proxy with a {@code user}: what it provides and what it refuses. */
 @Timeout(300)
 class PorterTest {
     private static final int USER = 65_534;
@@ -112,7 +112,7 @@ class PorterTest {
         assertThat(ask("reload")).startsWith("Success=0").contains("cannot read the map file");
 
         proxy.destroyForcibly();
-        Patience.await("the porter ends", () -> porter.info().command().isEmpty(), this::said);
+        Patience.await("the privileged process exits", () -> porter.info().command().isEmpty(), this::said);
     }
 
     @Test
@@ -150,12 +150,12 @@ class PorterTest {
                 .contains("no file was read as root: " + config + " belongs to the 'user'");
 
         porter.destroyForcibly();
-        Patience.await("the porter ends", () -> porter.info().command().isEmpty(), this::said);
-        assertThat(ask("reload")).startsWith("Success=0").contains("the porter has ended");
+        Patience.await("the privileged process exits", () -> porter.info().command().isEmpty(), this::said);
+        assertThat(ask("reload")).startsWith("Success=0").contains("the privileged process has exited");
         assertThat(get(port)).contains("x-map: one");
     }
 
-    /** All that a twin of the porter answers to these lines. */
+    /** Sends these requests to a second instance of the privileged process and returns all its responses. */
     private static String errands(ProcessHandle porter, String... lines) throws IOException {
         String command =
                 Files.readString(Path.of("/proc/" + porter.pid() + "/cmdline"), ISO_8859_1);
@@ -201,7 +201,7 @@ class PorterTest {
                         .formatted(USER, USER, name, listening, more, map));
     }
 
-    /** A new file for root alone takes the name. */
+    /** Replaces the file with a new one that only root can read. */
     private Path secret(String name, String text) throws IOException {
         Path fresh = mode(Files.writeString(folder.resolve("fresh"), text), 0600);
         return Files.move(fresh, folder.resolve(name), ATOMIC_MOVE);
@@ -235,7 +235,7 @@ class PorterTest {
                                 folder.resolve("master").toString())
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("said").toFile());
-        // Root would unpack its libraries there, and load what the user has put in their place.
+        // Root would unpack its libraries there, and could load files that the user substituted.
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + own);
         Process proxy = builder.start();
         started.add(proxy);

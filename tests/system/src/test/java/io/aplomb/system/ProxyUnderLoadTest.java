@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real processes, real signals, real traffic: what the client notices must be nothing. */
+/** Tests with real processes, signals and traffic that clients notice no disruption. */
 @Timeout(120)
 @Isolated("a second is counted")
 class ProxyUnderLoadTest {
@@ -43,7 +43,8 @@ class ProxyUnderLoadTest {
         try (RunningProxy proxy = RunningProxy.serving(folder, twoServers(ports), port);
                 SteadyLoad load = SteadyLoad.on(port)) {
             for (int i = 0; i < NAMES.size(); i++) {
-                // The other one is there for every request, whatever the checks know yet.
+                // The other server is available for every request, even before the checks detect
+                // the failure.
                 load.awaitMore(100);
                 int _ = servers.get(i).destroyForcibly().waitFor();
                 load.awaitMore(200);
@@ -163,7 +164,7 @@ class ProxyUnderLoadTest {
         wire.expectEnd();
     }
 
-    /** An application server as a process that can be killed; waits until it accepts. */
+    /** Starts an application server as a killable process and waits until it accepts connections. */
     private static Process server(String name, int port) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code aplomb proxy} as a process of its own, serving a configuration written to a folder. */
+/** Test fixture that runs {@code aplomb proxy} as a separate process, with a configuration written to a directory. */
 final class RunningProxy implements Closeable {
     private static final int LIMIT_S = 60;
     private static final int PROBE_MS = 50;
@@ -31,20 +31,20 @@ final class RunningProxy implements Closeable {
         this.log = log;
     }
 
-    /** The real HAProxy in its place, to compare the two. */
+    /** Starts the real HAProxy instead, for comparison. */
     static RunningProxy haproxy(Path folder, String text, int port)
             throws IOException, InterruptedException {
         return serving(
                 List.of(RequiredTool.path("haproxy").toString()), folder, text, port, Map.of());
     }
 
-    /** Starts it and waits until the port accepts. */
+    /** Starts the proxy and waits until the port accepts connections. */
     static RunningProxy serving(Path folder, String text, int port)
             throws IOException, InterruptedException {
         return serving(folder, text, port, Map.of());
     }
 
-    /** The same with more variables than those of this process. */
+    /** Starts the proxy with additional environment variables. */
     static RunningProxy serving(Path folder, String text, int port, Map<String, String> environment)
             throws IOException, InterruptedException {
         return serving(
@@ -87,14 +87,14 @@ final class RunningProxy implements Closeable {
         return Files.readString(log);
     }
 
-    /** Waits until the log holds a text. */
+    /** Waits until the log contains the text. */
     void awaitLog(String text) throws IOException, InterruptedException {
-        await("its log never said " + text, () -> log().contains(text));
+        await("its log never contained " + text, () -> log().contains(text));
     }
 
     /** Waits until the port refuses connections. */
     void awaitRefusal(int port) throws IOException, InterruptedException {
-        await("it went on accepting", () -> !accepts(port));
+        await("it kept accepting connections", () -> !accepts(port));
     }
 
     /** Sends a signal by its short name. */
@@ -121,7 +121,7 @@ final class RunningProxy implements Closeable {
             if (System.nanoTime() > deadlineNs) {
                 throw new AssertionError("the proxy: " + complaint + "\n" + log());
             }
-            // A pause; ends early only with the process.
+            // Pause, returning early only if the process exits.
             boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);
         }
     }

@@ -25,11 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The configurations of the courses and the thesis, as their authors published them, on a machine
- * that has what they speak of. Where HAProxy takes a file too, the same test runs on it, which
- * proves that the test is right.
- */
+/** Tests the configurations from the courses and the thesis, as published, on a machine that provides what they refer to. If HAProxy also accepts a file, the same test runs against it, which validates the test. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class SeedConfigurationTest {
@@ -42,7 +38,7 @@ class SeedConfigurationTest {
 
     @TempDir private Path folder;
 
-    /** Who is to serve. */
+    /** The program under test. */
     private enum Program {
         APLOMB,
         HAPROXY;
@@ -160,7 +156,7 @@ class SeedConfigurationTest {
             assertThat(machine.get(site + "/admin/").firstLine())
                     .as("from outside")
                     .isEqualTo("http1");
-            // A client on the same machine comes from the address that it goes to.
+            // A client on the same machine uses its destination address as its source.
             assertThat(machine.get("http://192.168.1.21/admin/").firstLine()).isEqualTo("admin1");
         }
     }
@@ -212,7 +208,7 @@ class SeedConfigurationTest {
                 .anyMatch(line -> line.contains(":37:13: error: '192.168.Y.ABC:80' is a place"));
     }
 
-    /** With the substitution that docs/migrating-from-haproxy.md shows. */
+    /** Uses the substitution shown in docs/migrating-from-haproxy.md. */
     @Test
     void keepalivedThesis_withAddresses_keepsClientsByCookie() throws Exception {
         String text =
@@ -254,7 +250,7 @@ class SeedConfigurationTest {
         }
     }
 
-    /** The piece of nginx's configuration that the exercise TP5 has students write. */
+    /** Uses the nginx configuration fragment that students write in exercise TP5. */
     @Test
     void tp5_asItStands_givesEachServerItsTurn() throws Exception {
         String hosts =
@@ -312,7 +308,7 @@ class SeedConfigurationTest {
         return new Outcome(process.waitFor(), output);
     }
 
-    /** The first log line with that text; those of health checks and starts pass by. */
+    /** Returns the first log line containing the text, skipping health check and startup lines. */
     private static String logLine(DatagramSocket syslog, String text) throws IOException {
         syslog.setSoTimeout(LOG_PATIENCE_MS);
         byte[] buffer = new byte[DATAGRAM_BYTES];

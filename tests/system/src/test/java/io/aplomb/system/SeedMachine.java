@@ -29,10 +29,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/**
- * A machine that has what a seed configuration speaks of: its addresses, its certificates, its
- * error files and the user haproxy.
- */
+/** Test machine that provides what a seed configuration refers to: its addresses, certificates, error files and the haproxy user. */
 final class SeedMachine implements Closeable {
 
     /** The balancer's own address, which no seed uses. */
@@ -41,7 +38,7 @@ final class SeedMachine implements Closeable {
     private static final Path CERTIFICATE =
             ProjectFolder.root().resolve("tests/system/src/test/vtc/site.pem");
 
-    /** Single addresses: not those of a network, nor of the loopback interface, nor all. */
+    /** Matches host addresses, excluding networks, loopback and wildcard addresses. */
     private static final Pattern ADDRESS =
             Pattern.compile("\\b(?!127\\.|0\\.)\\d{1,3}(\\.\\d{1,3}){3}\\b(?!/)");
 
@@ -56,7 +53,7 @@ final class SeedMachine implements Closeable {
         this.tls = tls;
     }
 
-    /** Starts one for a configuration's text. */
+    /** Starts a machine for the given configuration text. */
     static SeedMachine start(Path folder, String configuration) throws Exception {
         Set<String> addresses =
                 ADDRESS.matcher(configuration)
@@ -89,7 +86,7 @@ final class SeedMachine implements Closeable {
         var _ = Files.writeString(etc.resolve(file), known ? lines : lines + line);
     }
 
-    /** Shows the certificate as a server and trusts it as a client. */
+    /** Returns a context that presents the certificate as a server and trusts it as a client. */
     private static SSLContext tls(Path store)
             throws IOException, GeneralSecurityException, InterruptedException {
         Process convert =
@@ -130,16 +127,14 @@ final class SeedMachine implements Closeable {
         origins.add(machine.inside(() -> Origin.listening(name, address, port, tls)));
     }
 
-    /** Where {@code log 127.0.0.1} goes. */
+    /** Opens the socket that receives {@code log 127.0.0.1}. */
     DatagramSocket syslog() throws InterruptedException {
         return machine.inside(() -> new DatagramSocket(new InetSocketAddress("127.0.0.1", 514)));
     }
 
-    /**
-     * Starts a program in the background, as a service is, and gives what it said, advice included.
-     */
+    /** Starts a program as a daemon and returns its output, including advice. */
     String serve(Path program, Path... configurations) throws IOException, InterruptedException {
-        // The name decides which command the launcher is.
+        // The launcher selects its command by the name it is invoked with.
         Path haproxy = Files.createSymbolicLink(folder.resolve("haproxy"), program);
         List<String> command = new ArrayList<>(List.of(haproxy.toString(), "-D", "-dD"));
         for (Path configuration : configurations) {
@@ -154,12 +149,12 @@ final class SeedMachine implements Closeable {
         return get(uri, "");
     }
 
-    /** With further header lines, each ended by CR LF. */
+    /** Sends a GET with additional header lines, each terminated by CRLF. */
     Page get(String uri, String fields) throws InterruptedException {
         return machine.inside(() -> new Browser(tls).get(uri, fields));
     }
 
-    /** Who answers, as often as asked. */
+    /** Sends the given number of requests and returns the name of each responding server. */
     List<String> firstLines(String uri, int requests) throws InterruptedException {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < requests; i++) {
@@ -168,7 +163,7 @@ final class SeedMachine implements Closeable {
         return lines;
     }
 
-    /** A file of the machine, as this process reaches it. */
+    /** Returns the path through which this process can access a file of the machine. */
     Path file(String path) {
         return machine.file(path);
     }

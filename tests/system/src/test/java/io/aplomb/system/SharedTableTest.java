@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An Aplomb and a HAProxy with the configuration of the page keep one stick table together. */
+/** Tests that Aplomb and HAProxy share a stick table, using the documented configuration. */
 @Timeout(240)
 class SharedTableTest {
     private static final String PAGE = "docs/load-balancer.md";
@@ -36,10 +36,7 @@ class SharedTableTest {
     private static final int LIMIT_S = 60;
     private static final int PROBE_MS = 50;
 
-    /**
-     * HAProxy gives tables away only once it has looked for others to learn from, 5 s after its
-     * start; the lowest two of its flags tell so.
-     */
+    /** HAProxy serves its tables only after it has tried to learn from its peers, 5 s after startup. Its two lowest flag bits indicate that. */
     private static final Pattern KNOWS_ALL = Pattern.compile("disabled=0 flags=0x[0-9a-f]*[37bf] ");
 
     @TempDir private Path folder;
@@ -127,7 +124,7 @@ class SharedTableTest {
         await("lb1", "show table app", Pattern.compile("used:"));
     }
 
-    /** The configuration of the page, for machines that are one. */
+    /** Returns the documented configuration, adapted for peers on one machine. */
     private String of(String machine, int port) throws IOException {
         return "global\n    localpeer %s\n    stats socket %s level admin\n"
                         .formatted(machine, socket(machine))
@@ -167,12 +164,12 @@ class SharedTableTest {
             if (System.nanoTime() > deadlineNs) {
                 fail("%s never said %s%n%s", machine, wanted, answer(machine, "show peers"));
             }
-            // A pause; ends early only with the process.
+            // Pause, returning early only if the process exits.
             boolean _ = running().waitFor(PROBE_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    /** What a machine says, which may not be there yet. */
+    /** Returns a peer's response to a command, tolerating that it may not be up yet. */
     private String answer(String machine, String command) {
         try {
             return ask(machine, command);

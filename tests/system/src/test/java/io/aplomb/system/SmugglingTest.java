@@ -17,14 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Request smuggling (RFC 9112 section 11.2), seen from both ends: each message that two parsers
- * could read in two ways is sent to a running proxy, followed by a second request, and the test
- * looks at what the client gets and at what the origin sees.
- */
+/** Tests request smuggling (RFC 9112 section 11.2) from both ends. Each ambiguous message is sent to a running proxy, followed by a second request, and the test checks what the client and the origin receive. */
 @Timeout(120)
 class SmugglingTest {
-    /** A request that must never reach the origin from inside another one. */
+    /** A request embedded in another, which must never reach the origin. */
     private static final String SMUGGLED = "GET /smuggled HTTP/1.1\r\nHost: a\r\n\r\n";
 
     private static final List<String> SEEN = Collections.synchronizedList(new ArrayList<>());
@@ -69,7 +65,7 @@ class SmugglingTest {
         }
     }
 
-    // In the texts: ~ stands for CR LF, ^ for a bare LF, ` for a bare CR, @ for NUL.
+    // In these strings, ~ means CRLF, ^ a bare LF, ` a bare CR, and @ NUL.
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

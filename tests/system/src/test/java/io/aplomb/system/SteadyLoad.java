@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
-/**
- * Clients that send GET after GET on connections they keep, until stopped or failed. One lock
- * guards what they saw; who waits for something sleeps on it, as a spinning test takes the
- * processor away from what it tests.
- */
+/** Load generator whose clients send GET requests on keep-alive connections until stopped or failed. One lock guards their results. Waiting threads block on it, because spinning would take CPU time from the process under test. */
 final class SteadyLoad implements AutoCloseable {
     static final int CLIENTS = 4;
     private static final int REQUESTS_A_CONNECTION = 20;
@@ -69,7 +65,7 @@ final class SteadyLoad implements AutoCloseable {
             connection.getOutputStream().write(REQUEST);
             String answer = answer(connection);
             if (!answer.startsWith("HTTP/1.1 200 ")) {
-                note(broken, answer.isEmpty() ? "closed without an answer" : answer);
+                note(broken, answer.isEmpty() ? "closed without a response" : answer);
                 return;
             }
             synchronized (lock) {
@@ -83,7 +79,7 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /** One answer with a Content-Length, head and body; what came of it when the server closed. */
+    /** Reads one response with a Content-Length. Returns the part received if the server closes during the head. */
     private static String answer(Socket connection) throws IOException {
         StringBuilder text = new StringBuilder();
         while (text.indexOf("\r\n\r\n") < 0) {
@@ -122,14 +118,14 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /** The last good answer. */
+    /** Returns the last successful response. */
     String last() {
         synchronized (lock) {
             return last;
         }
     }
 
-    /** Waits until so many more requests were answered, or one failed. */
+    /** Waits until this many more requests have been answered, or one has failed. */
     void awaitMore(int count) throws InterruptedException {
         int until;
         synchronized (lock) {
@@ -138,7 +134,7 @@ final class SteadyLoad implements AutoCloseable {
         await(() -> answers >= until);
     }
 
-    /** Waits until an answer holds a text, or a request failed. */
+    /** Waits until a response contains the text, or a request has failed. */
     void awaitAnswer(String part) throws InterruptedException {
         await(() -> last.contains(part));
     }
@@ -149,21 +145,21 @@ final class SteadyLoad implements AutoCloseable {
             while (!condition.getAsBoolean() && refused.isEmpty() && broken.isEmpty()) {
                 long leftMs = (deadlineNs - System.nanoTime()) / 1_000_000;
                 if (leftMs <= 0) {
-                    throw new AssertionError("waited in vain; last answer: " + last);
+                    throw new AssertionError("timed out; last response: " + last);
                 }
                 lock.wait(leftMs);
             }
         }
     }
 
-    /** What failed on connections that were open. */
+    /** Returns the failures on established connections. */
     List<String> broken() {
         synchronized (lock) {
             return List.copyOf(broken);
         }
     }
 
-    /** Ends the clients and gives all that failed. */
+    /** Stops the clients and returns all failures. */
     List<String> stop() throws InterruptedException {
         close();
         for (Thread thread : threads) {

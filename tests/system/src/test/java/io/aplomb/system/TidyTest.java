@@ -15,10 +15,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * The rules of CONTRIBUTING.md that a reader of the text can check. Words are cut in two so as not
- * to find themselves.
- */
+/** Enforces the rules of CONTRIBUTING.md that can be checked on the source text. The search strings are split so that this file does not match them. */
 class TidyTest {
     private static final Pattern UNFINISHED =
             Pattern.compile("\\b(" + "TO" + "DO|FIX" + "ME|XX" + "X)\\b");
@@ -133,9 +130,7 @@ class TidyTest {
                 || List.of("aplomb", "mvnw", ".ci/run", ".ci/setup").contains(name);
     }
 
-    /**
-     * Fixtures of other programs' bytes are not ours to tidy; everything a person here writes is.
-     */
+    /** Returns whether the file is handwritten. Fixtures recorded from other programs are exempt. */
     private static boolean isText(Path path) {
         String name = path.toString();
         return isSource(path)

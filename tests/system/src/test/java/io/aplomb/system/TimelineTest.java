@@ -24,11 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Two machines share an address: the first has a web server, the second a load balancer before two
- * of them on a third machine, where a client is, too. The cable of the first one is cut, then a web
- * server is killed; the timeline tells both.
- */
+/** Tests the timeline with two machines that share an address. The first runs a web server; the second runs a load balancer for two web servers on a third machine, which also runs the client. The first machine is unplugged, then a web server is killed, and the timeline must report both. */
 @Timeout(120)
 class TimelineTest {
 
@@ -68,7 +64,7 @@ class TimelineTest {
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.await("all run", () -> count("process-started") == 3);
             LabProcess _ = aplomb(lan, 3, "probe", "http://" + ADDRESS + "/");
-            lan.await("somebody asks", () -> count("probe-started") == 1);
+            lan.await("the probe has started", () -> count("probe-started") == 1);
 
             int answers = count("answers-back");
             note(lan, CUT);
@@ -87,7 +83,7 @@ class TimelineTest {
     private static void isTakeover(Members told) {
         assertThat(texts(told, "phases", "phase"))
                 .containsExactly("cause", "detection", "address", "answer");
-        // three adverts of 100 ms have to be missing; beyond that only a busy computer
+        // three 100 ms adverts must be missed; any further delay is due to host load
         assertThat(member(told, "outageMs"))
                 .isInstanceOfSatisfying(
                         Numeral.class,
@@ -106,7 +102,7 @@ class TimelineTest {
         return Check.present(of.byName().get(name), name);
     }
 
-    /** A member of each object in a list. */
+    /** Returns one member of each object in a list. */
     private static List<String> texts(Members told, String list, String name) {
         return ((Items) member(told, list))
                 .items().stream()
@@ -114,7 +110,7 @@ class TimelineTest {
                         .toList();
     }
 
-    /** The incidents by their causes. */
+    /** Returns the incidents, keyed by cause. */
     private Map<String, Members> told(Lan lan) throws Exception {
         Map<String, Members> told = new HashMap<>();
         Items all = (Items) Json.read(lan.run(3, words(3, "timeline", "--json")));
@@ -140,7 +136,7 @@ class TimelineTest {
         return lan.start(machine, words[0], words(machine, words));
     }
 
-    /** The program, on a machine with a name; all write to one folder. */
+    /** Returns the command line that runs Aplomb on a named machine. All machines write to one directory. */
     private String[] words(int machine, String... words) {
         List<String> all = new ArrayList<>();
         all.add("env");
@@ -151,7 +147,7 @@ class TimelineTest {
         return all.toArray(String[]::new);
     }
 
-    /** How many events of a kind were written. */
+    /** Returns the number of events of a kind that were written. */
     private int count(String kind) throws IOException {
         int count = 0;
         try (DirectoryStream<Path> files =

@@ -2,7 +2,7 @@ package io.aplomb.system;
 
 import java.util.List;
 
-/** The configuration of a virtual router in a test, in keepalived's language. */
+/** Builder of keepalived configurations for virtual router tests. */
 final class VirtualIp {
     static final String ADDRESS = "192.168.1.100";
     static final String SECOND = "192.168.2.100";
@@ -15,18 +15,18 @@ final class VirtualIp {
 
     private VirtualIp() {}
 
-    /** One router for {@link #ADDRESS}. */
+    /** Returns one router for {@link #ADDRESS}. */
     static String router(int priority, String options) {
         return GLOBAL + instance("VI_1", "eth0", priority, options, List.of(ADDRESS + "/24"));
     }
 
-    /** One router for {@link #V6}. */
+    /** Returns one router for {@link #V6}. */
     static String routerV6(int priority, String options) {
         List<String> addresses = List.of(V6_LINK_LOCAL + "/64", V6 + "/64");
         return GLOBAL + instance("VI_1", "eth0", priority, options, addresses);
     }
 
-    /** Two routers in a group: {@link #ADDRESS} on eth0, {@link #SECOND} on eth1. */
+    /** Returns two routers in a sync group: {@link #ADDRESS} on eth0 and {@link #SECOND} on eth1. */
     static String group(int priority, String options) {
         return GLOBAL
                 + "vrrp_sync_group both {\n group {\n VI_1\n VI_2\n }\n}\n"
@@ -61,7 +61,7 @@ final class VirtualIp {
                 .formatted(name, device, router, priority, options, String.join("\n ", addresses));
     }
 
-    /** To one peer instead of all: of machines 1 and 2. */
+    /** Returns the options for unicast between machines 1 and 2. */
     static String unicast(int from) {
         return FAST
                 + "\n unicast_src_ip 192.168.1.1%d\n unicast_peer {\n 192.168.1.1%d\n }"

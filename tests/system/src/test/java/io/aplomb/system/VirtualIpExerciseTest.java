@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The exercises of the courses, with the files and in the steps of docs/vrrp.md. */
+/** Runs the course exercises with the files and steps of docs/vrrp.md. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpExerciseTest {

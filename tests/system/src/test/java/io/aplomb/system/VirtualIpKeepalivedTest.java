@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One virtual router of this program on machine 1 and the real keepalived on machine 2. */
+/** Tests interoperability between Aplomb on machine 1 and the real keepalived on machine 2. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpKeepalivedTest {
@@ -59,7 +59,7 @@ class VirtualIpKeepalivedTest {
         bothRoles(V6, routerV6(150, options), routerV6(100, options), routerV6(50, options));
     }
 
-    /** Ours is the better one and ends; then it is the worse one, and theirs ends. */
+    /** First Aplomb has the higher priority and stops; then keepalived has the higher priority and stops. */
     private void bothRoles(String address, String better, String theirs, String worse)
             throws Exception {
         try (Lan lan = new Lan(folder, 3)) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** {@code --watch-proxy}: the virtual IP is where the proxy serves. */
+/** Tests {@code --watch-proxy}, which keeps the virtual IP on a machine whose proxy is serving. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpProxyTest {

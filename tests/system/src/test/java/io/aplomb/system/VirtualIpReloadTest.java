@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** SIGHUP: what is the same goes on, the rest follows the file. */
+/** Tests SIGHUP: unchanged parts keep running, and the rest follows the new file. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpReloadTest {
@@ -24,7 +24,7 @@ class VirtualIpReloadTest {
     private static final String ADDED = "192.168.1.101";
     private static final String SECOND_ADDRESS = "192.168.1.102";
 
-    /** Slow enough that a busy machine is not taken for a dead one. */
+    /** Slow enough that a busy machine is not mistaken for a dead one. */
     private static final String OPTIONS = "version 3\n advert_int 0.5";
 
     @TempDir private Path folder;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What the running process tells of itself. */
+/** Tests the status that the running process reports. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpReportTest {
@@ -62,7 +62,8 @@ class VirtualIpReportTest {
             ourCounts = written(lan, process, Signal.USR2, "keepalived.stats");
             Files.delete(lan.temporary(1).resolve("keepalived.data"));
             Files.delete(lan.temporary(1).resolve("keepalived.stats"));
-            // Its pid file goes, too: the number may be another process's on the next machine.
+            // Remove its PID file too, since the PID may belong to another process on the next
+            // machine.
             process.stop();
         }
         try (Lan lan = new Lan(folder, 1)) {
@@ -90,7 +91,7 @@ class VirtualIpReportTest {
         return line.replaceFirst(":.*", "");
     }
 
-    /** The section of the instances, without moments, and paths that keepalived has resolved. */
+    /** Returns the instances section without timestamps and without the paths that keepalived resolves. */
     private static List<String> topology(List<String> lines) {
         return lines.stream()
                 .dropWhile(line -> !line.contains("VRRP Topology"))
@@ -115,7 +116,7 @@ class VirtualIpReportTest {
         }
     }
 
-    /** Its standard error leads nowhere there. */
+    /** In the background, standard error is discarded. */
     @Test
     void inTheBackground_itLogsToSyslog() throws Exception {
         Path log = folder.resolve("dev-log");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What else a configuration asks for around a virtual router. */
+/** Tests the settings that accompany a virtual router, such as routes, scripts and tracked files. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpSurroundingsTest {
@@ -26,7 +26,7 @@ class VirtualIpSurroundingsTest {
     private static final int OURS = 171;
     private static final int KEEPALIVED = 18;
 
-    /** One of each kind and option that both programs know and the kernel of both takes. */
+    /** One of each kind and option that both programs and the kernel support. */
     private static final String ROUTES =
             """
              virtual_routes {
@@ -94,7 +94,7 @@ class VirtualIpSurroundingsTest {
         }
     }
 
-    /** The script takes longer than a proxy has for its end. */
+    /** The script takes longer than a proxy is given to stop. */
     @Test
     void scriptOfTheEnd_runsToItsOwnEnd_whenTheAddressIsLongGone() throws Exception {
         Path began = folder.resolve("began");
@@ -122,7 +122,7 @@ class VirtualIpSurroundingsTest {
         try (Lan lan = new Lan(folder, 2)) {
             String theirs = router(100, options).replace("router_id 51", "router_id 52");
             LabProcess them = lan.keepalived(2, theirs);
-            // The one with a preferred lifetime of a second is deprecated then.
+            // By then, the address with a preferred lifetime of one second is deprecated.
             lan.await(
                     "theirs", () -> addresses(lan, 2).contains("fd04::1/64 nodad home deprecated"));
             String wanted = addresses(lan, 2);
@@ -136,7 +136,7 @@ class VirtualIpSurroundingsTest {
         }
     }
 
-    /** Without what is only this program's: the protocol and lifetimes that end. */
+    /** Returns the addresses without the Aplomb-specific protocol and finite lifetimes. */
     private static String addresses(Lan lan, int machine) throws Exception {
         return lan.ip(machine, "-o addr show dev eth0")
                 .lines()

@@ -35,14 +35,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The virtual IP between machines that all run this program. */
+/** Tests the virtual IP between machines that all run Aplomb. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpTest {
     private static final String MAC_1 = "02:00:00:00:00:01";
     private static final String MAC_2 = "02:00:00:00:00:02";
 
-    /** Silence of a busy machine shall not be taken for the death of a Master left in peace. */
+    /** Slow enough that a delay on a busy machine is not mistaken for the failure of an undisturbed master. */
     private static final String SLOWER = "version 3\n advert_int 0.5";
 
     private static final String VIRTUAL_MAC = "00:00:5e:00:01:33";
@@ -85,7 +85,7 @@ class VirtualIpTest {
                 .containsOnly(new Wiretap.Announcement(VIRTUAL_MAC, ADDRESS, VIRTUAL_MAC));
     }
 
-    /** Machine 1 is Master and killed; machine 3 listens, and asks who answers. */
+    /** Machine 1 is master and is killed. Machine 3 captures packets and checks which machine responds. */
     private Wiretap takeover(String options) throws Exception {
         try (Lan lan = new Lan(folder, 3)) {
             Wiretap tap = lan.tap(3);
@@ -103,7 +103,7 @@ class VirtualIpTest {
         }
     }
 
-    /** Adverts are so far apart that three missed ones would take longer than this test waits. */
+    /** The advert interval is so long that missing three would exceed this test's timeout. */
     @Test
     void masterKilled_itsLastWordCallsTheOther() throws Exception {
         try (Lan lan = new Lan(folder, 2)) {
@@ -117,7 +117,7 @@ class VirtualIpTest {
         }
     }
 
-    /** Its source is an address of the interface below, which alone answers for it. */
+    /** The adverts' source is an address of the parent interface, and only that interface answers for it. */
     @Test
     void ipv6_virtualMac_isTheSenderOfAll() throws Exception {
         try (Lan lan = new Lan(folder, 3)) {
@@ -183,14 +183,14 @@ class VirtualIpTest {
         return tap.adverts().stream().filter(each -> each.sender().equals(sender)).toList();
     }
 
-    /** What was sent is recorded a moment later. */
+    /** Waits for adverts, since the capture lags behind the transmission. */
     private static void awaitAdverts(Lan lan, Wiretap tap, String... senders) throws Exception {
         for (String sender : senders) {
             lan.await("an advert from " + sender, () -> !sentBy(tap, sender).isEmpty());
         }
     }
 
-    /** RFC 9568 sections 5.1.1 and 5.1.2, and what a receiver checks (section 7.1). */
+    /** Checks RFC 9568 sections 5.1.1 and 5.1.2, and the receiver's checks (section 7.1). */
     private static void assertAdverts(
             Wiretap tap, RouterConfig config, String sender, String sourceMac) throws Exception {
         boolean v6 = config.v6();
@@ -309,7 +309,7 @@ class VirtualIpTest {
             lan.awaitOnlyHolder(2, 2, ADDRESS);
             LabProcess _ = lan.aplomb(1, router(150, SLOWER + "\n nopreempt"));
             lan.awaitLog(1, "INITIALIZE -> BACKUP");
-            // One that preempts would have done so after four.
+            // A preempting router would have taken over after four.
             int before = tap.adverts().size();
             lan.await("more adverts", () -> tap.adverts().size() >= before + 8);
             assertThat(sentBy(tap, "192.168.1.11")).isEmpty();
@@ -333,7 +333,7 @@ class VirtualIpTest {
         }
     }
 
-    /** When machine 1 logged that. */
+    /** Returns the time at which machine 1 logged the text. */
     private static LocalDateTime said(Lan lan, String text) throws Exception {
         String line =
                 Files.readAllLines(lan.log(1)).stream()

@@ -21,10 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Balancing in the kernel: machine 1 stands between the client, machine 2, and the real servers,
- * machines 3 to 5, whose gateway it is. This kernel has no IPVS, so it is done by nftables.
- */
+/** Tests load balancing in the kernel. Machine 1 sits between the client (machine 2) and the real servers (machines 3 to 5), and is their gateway. The test kernel has no IPVS, so nftables is used. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualServerTest {
@@ -33,7 +30,7 @@ class VirtualServerTest {
     private static final int PORT = 7070;
     private static final String SERVICE = "192.168.1.100";
 
-    /** For a client that waits: far above what a busy machine needs. */
+    /** Client timeout, far above what a busy machine needs. */
     private static final int LIMIT_MS = 20_000;
 
     @TempDir private Path folder;
@@ -58,7 +55,7 @@ class VirtualServerTest {
             assertThat(Collections.frequency(answers, "5")).isEqualTo(3);
 
             third.kill();
-            lan.awaitLog(DIRECTOR, "[192.168.2.15]:tcp:7070 no longer serves");
+            lan.awaitLog(DIRECTOR, "[192.168.2.15]:tcp:7070 removed from");
             assertThat(ask(lan, 9)).containsOnly("3", "4");
             LabProcess _ = serve(lan, 5);
             lan.await("it is back", () -> ask(lan, 4).contains("5"));
@@ -109,7 +106,7 @@ class VirtualServerTest {
             String other = Integer.toString(7 - dying);
             lan.await("the other one", () -> ask(lan, 1).equals(List.of(other)));
             LabProcess _ = serve(lan, dying);
-            lan.awaitLog(DIRECTOR, "[192.168.2.1%d]:tcp:7070 serves".formatted(dying));
+            lan.awaitLog(DIRECTOR, "[192.168.2.1%d]:tcp:7070 added to".formatted(dying));
             assertThat(ask(lan, 6)).containsOnly(other);
         }
     }
@@ -160,7 +157,7 @@ class VirtualServerTest {
         }
     }
 
-    /** To the kernel all packets from one port are one connection. */
+    /** The kernel treats all packets from one port as one connection. */
     @Test
     void udpClientThatNeverPauses_movesOn_whenItsServerLeaves() throws Exception {
         try (Lan lan = network()) {
@@ -193,7 +190,7 @@ class VirtualServerTest {
                 () -> lan.output(machine, "ss", "-lunH").contains(":" + PORT));
     }
 
-    /** A busy machine may take longer than the client waits; then it asks again. */
+    /** Repeats the request if a busy machine takes longer than the client waits. */
     private static String answerByUdp(Lan lan) throws Exception {
         AtomicReference<String> answer = new AtomicReference<>("");
         lan.await(
@@ -216,7 +213,7 @@ class VirtualServerTest {
             LabProcess _ = serve(lan, 3);
             String configuration = VirtualIp.GLOBAL + service("lb_algo wrr", 2, 1);
             LabProcess aplomb = lan.aplomb(DIRECTOR, configuration, "--metrics", "127.0.0.1:9165");
-            lan.awaitLog(DIRECTOR, "[192.168.2.14]:tcp:7070 no longer serves");
+            lan.awaitLog(DIRECTOR, "[192.168.2.14]:tcp:7070 removed from");
 
             String pidFile = lan.pidFile(DIRECTOR).toString();
             String program = Launcher.built().toString();
@@ -283,7 +280,7 @@ class VirtualServerTest {
         }
     }
 
-    /** A word comes back through the connection. */
+    /** Sends a line and checks that the connection echoes it. */
     private static void say(Socket talk, String word) throws IOException {
         byte[] octets = word.getBytes(StandardCharsets.US_ASCII);
         talk.getOutputStream().write(octets);
@@ -330,12 +327,12 @@ class VirtualServerTest {
                                     .formatted(SERVICE, PORT, servers));
             lan.await("both answer", () -> askUdp(lan, 4).containsAll(List.of("3", "4")));
             Files.delete(folder.resolve("alive-3"));
-            lan.awaitLog(DIRECTOR, "[192.168.2.13]:udp:7070 no longer serves");
+            lan.awaitLog(DIRECTOR, "[192.168.2.13]:udp:7070 removed from");
             assertThat(askUdp(lan, 4)).containsOnly("4");
         }
     }
 
-    /** Sends so many datagrams, each from a port of its own, and waits for an answer to each. */
+    /** Sends datagrams, each from its own port, and waits for a response to each. */
     private static List<String> askUdp(Lan lan, int times) throws Exception {
         List<String> answers = new ArrayList<>();
         String ask = "exec 3<>/dev/udp/%s/%d; echo x >&3; head -c 1 <&3".formatted(SERVICE, PORT);
@@ -373,7 +370,7 @@ class VirtualServerTest {
         }
     }
 
-    /** The client is on the first cable only, the servers on the second only. */
+    /** Puts the client on the first network only, and the servers on the second only. */
     private Lan network() throws Exception {
         Lan lan = new Lan(folder, 5, 2);
         String _ = lan.ip(CLIENT, "link set eth1 down");
@@ -386,7 +383,7 @@ class VirtualServerTest {
         return lan;
     }
 
-    /** A service that tells the machine's number. */
+    /** Starts a service that responds with the machine's number. */
     private LabProcess serve(Lan lan, int machine) throws Exception {
         return serve(lan, machine, "TCP4-LISTEN:" + PORT + ",reuseaddr,fork");
     }
@@ -431,7 +428,7 @@ class VirtualServerTest {
         return lan.output(DIRECTOR, "nft", "list", "ruleset");
     }
 
-    /** Connects so many times, one after the other. */
+    /** Connects the given number of times in sequence. */
     private static List<String> ask(Lan lan, int times) throws Exception {
         return ask(lan, times, SERVICE);
     }

@@ -18,19 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * The scripts of {@code src/test/vtc}, played by the varnishtest program: it starts what
- * HAPROXY_PROGRAM names exactly as it starts HAProxy, so a script that passes proves that Aplomb
- * takes HAProxy's place. Each script is played against HAProxy itself too, which proves that the
- * script is right.
- */
+/** Runs the scripts in {@code src/test/vtc} with varnishtest. It starts the program in HAPROXY_PROGRAM exactly as it starts HAProxy, so a passing script shows that Aplomb is a drop-in replacement. Each script also runs against HAProxy, which validates the script. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class WireScriptTest {
     private static final Path SCRIPTS =
             ProjectFolder.root().resolve("tests/system/src/test/vtc").toAbsolutePath();
 
-    /** One script; generous because a Java machine starts on a busy computer. */
+    /** Time limit for one script; generous because it starts a JVM on a possibly busy host. */
     private static final int LIMIT_S = 60;
 
     @TempDir private Path folder;
@@ -48,7 +43,7 @@ class WireScriptTest {
     }
 
     private Stream<DynamicTest> tests(Path program) throws IOException {
-        // The name decides which command the launcher is.
+        // The launcher selects its command by the name it is invoked with.
         Path haproxy = folder.resolve("haproxy");
         var _ = Files.createSymbolicLink(haproxy, program);
         return scripts().stream()

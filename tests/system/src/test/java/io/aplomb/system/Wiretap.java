@@ -13,13 +13,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one machine hears of the others, read from the file that tcpdump writes (pcap-savefile(5))
- * while it grows.
- */
+/** Reader of a machine's packet capture, from the file that tcpdump is still writing (pcap-savefile(5)). */
 final class Wiretap {
 
-    /** Adverts, and what tells neighbours where an address is. */
+    /** Matches VRRP adverts, ARP and ICMPv6. */
     static final List<String> FILTER =
             List.of("ip", "proto", "112", "or", "ip6", "proto", "112", "or", "arp", "or", "icmp6");
 
@@ -43,7 +40,7 @@ final class Wiretap {
         this.capture = capture;
     }
 
-    /** An advert as it was on the cable. */
+    /** A VRRP advert as captured. */
     record Advert(String destinationMac, String sourceMac, Datagram datagram) {
 
         String sender() {
@@ -58,7 +55,7 @@ final class Wiretap {
     /** A gratuitous ARP, or an unsolicited neighbour advertisement. */
     record Announcement(String sourceMac, String address, String mac) {}
 
-    /** All adverts so far, in order. */
+    /** Returns all adverts so far, in order. */
     List<Advert> adverts() throws IOException {
         List<Advert> adverts = new ArrayList<>();
         for (ByteBuffer frame : frames()) {
@@ -77,7 +74,7 @@ final class Wiretap {
         return adverts;
     }
 
-    /** RFC 8200 section 3; null for anything but an advert. */
+    /** Parses an IPv6 packet (RFC 8200 section 3). Returns null unless it is an advert. */
     private static @Nullable Datagram ofIpv6Packet(byte[] packet) {
         if (packet[6] != PROTOCOL_VRRP) {
             return null;
@@ -89,7 +86,7 @@ final class Wiretap {
                 Arrays.copyOfRange(packet, IPV6_HEADER_BYTES, packet.length));
     }
 
-    /** All announcements so far, in order. */
+    /** Returns all announcements so far, in order. */
     List<Announcement> announcements() throws IOException {
         List<Announcement> announcements = new ArrayList<>();
         for (ByteBuffer frame : frames()) {
@@ -107,14 +104,14 @@ final class Wiretap {
         return announcements;
     }
 
-    /** RFC 4861 section 4.4, with the option that names the MAC address. */
+    /** Returns whether the packet is a neighbour advertisement with a link-layer address option (RFC 4861 section 4.4). */
     private static boolean isNeighbourAdvertisement(byte[] packet) {
         return packet[6] == PROTOCOL_ICMPV6
                 && packet.length >= 72
                 && Byte.toUnsignedInt(packet[IPV6_HEADER_BYTES]) == NEIGHBOUR_ADVERTISEMENT;
     }
 
-    /** All whole frames; tcpdump writes in the byte order of this machine. */
+    /** Returns all complete frames. tcpdump writes in native byte order. */
     private List<ByteBuffer> frames() throws IOException {
         ByteBuffer file =
                 ByteBuffer.wrap(Files.readAllBytes(capture)).order(ByteOrder.nativeOrder());

@@ -29,16 +29,13 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/**
- * A real browser without a window, for tests of web pages. People find things by what they read, so
- * tests do: by the words on buttons, links and fields.
- */
+/** A headless browser for testing web pages. Like users, tests locate buttons, links and fields by their visible text. Not thread-safe. */
 public final class Chromium implements AutoCloseable {
 
-    /** Long, for machines that do much else; a page that is ready is not waited for. */
+    /** Generous for busy machines; a page that is ready causes no wait. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** It keeps a reference, for loggers without one forget their level. */
+    /** A strong reference, since an unreferenced logger loses its level. */
     private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
     private static final String TEXTS =
@@ -63,11 +60,7 @@ public final class Chromium implements AutoCloseable {
         this.folder = folder;
     }
 
-    /**
-     * Starts one that speaks English; skips the test where there is none.
-     *
-     * @param folder empty and the browser's alone, for what it keeps
-     */
+    /** Starts a browser with English as its language. Skips the test if none is installed. @param folder an empty directory for the browser's profile */
     public static Chromium start(Path folder) {
         Path browser = RequiredTool.path("chromium");
         Path program = RequiredTool.path("chromedriver");
@@ -87,7 +80,7 @@ public final class Chromium implements AutoCloseable {
                 "--window-size=1440,1000",
                 "--user-data-dir=" + folder.toAbsolutePath());
         if (isRoot()) {
-            options.addArguments("--no-sandbox"); // which Chromium refuses to root
+            options.addArguments("--no-sandbox"); // Chromium refuses to run its sandbox as root.
         }
         var logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
@@ -110,27 +103,27 @@ public final class Chromium implements AutoCloseable {
         }
     }
 
-    /** Goes to an address. */
+    /** Navigates to a URL. */
     public void go(String address) {
         driver.get(address);
     }
 
-    /** Forgets who is logged in on the host of the page that is shown. */
+    /** Deletes the cookies of the current page's host, which logs the user out. */
     public void forget() {
         driver.manage().deleteAllCookies();
     }
 
-    /** Makes the window so wide and high, in pixels. */
+    /** Sets the window size in pixels. */
     public void resize(int width, int height) {
         driver.manage().window().setSize(new Dimension(width, height));
     }
 
-    /** Waits until these words can be read on the page. */
+    /** Waits until the page shows the text. */
     public void await(String words) {
         until("'" + words + "' on the page", () -> text("body").contains(words));
     }
 
-    /** Waits until something is so. */
+    /** Waits until a condition holds. */
     public void until(String what, Supplier<Boolean> isSo) {
         try {
             new WebDriverWait(driver, PATIENCE, Duration.ofMillis(20))
@@ -144,27 +137,25 @@ public final class Chromium implements AutoCloseable {
         }
     }
 
-    /** What can be read of the first element that a selector finds; empty for none. */
+    /** Returns the visible text of the first matching element; empty if there is none. */
     public String text(String selector) {
         List<String> all = texts(selector);
         return all.isEmpty() ? "" : all.getFirst();
     }
 
-    /** What can be read of every element that a selector finds. */
+    /** Returns the visible text of every matching element. */
     public List<String> texts(String selector) {
-        // One question for all: a question for each row of a long table takes seconds.
+        // One call for all elements: a call per row takes seconds for a long table.
         var found = (List<?>) driver.executeScript(TEXTS, selector);
         return Objects.requireNonNull(found).stream().map(String::valueOf).toList();
     }
 
-    /**
-     * Presses the first button or link with this name that can be seen, as soon as it is enabled.
-     */
+    /** Clicks the first visible button or link with this text, as soon as it is enabled. */
     public void press(String name) {
         pressIn("body", name);
     }
 
-    /** The same within what a selector finds. */
+    /** Like {@link #press}, but only within the matching elements. */
     public void pressIn(String selector, String name) {
         until(
                 "something named '" + name + "' to press in " + selector,
@@ -177,23 +168,19 @@ public final class Chromium implements AutoCloseable {
                 });
     }
 
-    /** Replaces what a field has, as somebody would who types. */
+    /** Replaces a field's content by typing. */
     public void fill(String selector, String text) {
         until(selector, () -> !driver.findElements(By.cssSelector(selector)).isEmpty());
         WebElement field = driver.findElement(By.cssSelector(selector));
         field.sendKeys(Keys.chord(Keys.CONTROL, "a"), text);
     }
 
-    /** Presses a key where the focus is. */
+    /** Sends a key to the focused element. */
     public void key(Keys key) {
         driver.switchTo().activeElement().sendKeys(key);
     }
 
-    /**
-     * Runs a script, which may wait, and returns what it returns.
-     *
-     * @param script the body of an async function
-     */
+    /** Runs an asynchronous script and returns its result. @param script the body of an async function */
     public Object run(String script) {
         Object answer =
                 driver.executeAsyncScript(
@@ -210,14 +197,12 @@ public final class Chromium implements AutoCloseable {
         throw new AssertionError("no answer: " + answer);
     }
 
-    /** A picture of the window. */
+    /** Saves a screenshot of the window. */
     public void photograph(Path file) throws IOException {
         Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
     }
 
-    /**
-     * What the browser has complained of since the last question, but for the machine's network.
-     */
+    /** Returns the browser's warnings and errors since the last call, except for network changes on the host. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
         for (LogEntry entry : driver.manage().logs().get(LogType.BROWSER)) {

@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Arrays;
 
-/** What a page of the manual shows. */
+/** Reader for example blocks in the documentation. */
 public final class DocumentedText {
 
     private DocumentedText() {}
 
-    /** The block between fences that begins with that text. */
+    /** Returns the fenced block that starts with the given text. */
     public static String block(String page, String begin) throws IOException {
         return Arrays.stream(
                         Files.readString(ProjectFolder.root().resolve(page)).split("(?m)^```\n"))
                 .filter(block -> block.startsWith(begin))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(page + " shows nothing that begins so"));
+                .orElseThrow(() -> new AssertionError(page + " has no block that starts with the expected text"));
     }
 }

@@ -1,11 +1,11 @@
 package io.aplomb.testkit;
 
-/** Files of expected results, and where the repository is. */
+/** Support for golden file tests: the recording switch and the repository root. */
 public final class GoldenFiles {
 
     private GoldenFiles() {}
 
-    /** Whether the expected files are to be written anew instead of compared. */
+    /** Returns whether to rewrite the expected files instead of comparing them. */
     public static boolean isRecording() {
         return "true".equals(System.getenv("APLOMB_GOLDEN_RECORD"));
     }

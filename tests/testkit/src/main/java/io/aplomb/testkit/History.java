@@ -11,29 +11,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * What clients did to registers and what they were told, and whether that is linearizable: whether
- * each operation can have happened at one moment between its call and its answer so that all
- * answers are right (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent
- * Objects"). Registers are independent, so each is looked at alone (their Theorem 1).
- *
- * <p>The search is Wing and Gong's ("Testing and Verifying Concurrent Objects"), which tries the
- * operations that may be next, with Lowe's memory of the configurations that led nowhere ("Testing
- * for Linearizability"): the set of operations done and the value then. An operation whose outcome
- * is not known may have happened at any time after its call, or never; one that certainly was not
- * done must not be noted.
- *
- * <p>Noting is thread-safe; the moments are those of one counter, which is read before the call and
- * after the answer.
- */
+/** Records clients' operations on registers and checks that they are linearizable: that each can be assigned an instant between its call and its response such that all responses are correct (Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects"). Registers are independent, so each is checked separately (their Theorem 1). <p>The search is Wing and Gong's ("Testing and Verifying Concurrent Objects"), which tries each operation that could come next, with Lowe's memoization of dead ends ("Testing for Linearizability"), keyed by the set of linearized operations and the resulting value. An operation with an unknown outcome may have taken effect at any time after its call, or never. One that certainly had no effect must not be recorded. <p>Recording is thread-safe. Times come from one counter, which is read before the call and after the response. */
 public final class History {
-    /** What was done, and what was said of it. Its text is shown to a person. */
+    /** An operation with its response. Its string form appears in failure messages. */
     @FunctionalInterface
     public interface Operation {
-        /** The value after it; empty when it cannot have been answered so. */
+        /** Returns the register's value afterwards; empty if the response is impossible for the given value. */
         Optional<String> after(String before);
 
-        /** The answer is the value. */
+        /** A read that returned the value. */
         record Read(String value) implements Operation {
             @Override
             public Optional<String> after(String before) {
@@ -41,7 +27,7 @@ public final class History {
             }
         }
 
-        /** There is no answer but that it was done. */
+        /** An acknowledged write. */
         record Write(String value) implements Operation {
             @Override
             public Optional<String> after(String before) {
@@ -49,7 +35,7 @@ public final class History {
             }
         }
 
-        /** The answer is whether it was equal, and thus set. */
+        /** A compare-and-set with its result. */
         record CompareAndSet(String expected, String next, boolean done) implements Operation {
             @Override
             public Optional<String> after(String before) {
@@ -59,7 +45,7 @@ public final class History {
             }
         }
 
-        /** Whether it was equal nobody knows. */
+        /** A compare-and-set whose result is unknown. */
         record PerhapsCompareAndSet(String expected, String next) implements Operation {
             @Override
             public Optional<String> after(String before) {
@@ -70,44 +56,39 @@ public final class History {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    /**
-     * @param answered {@link #NEVER} for one of which nobody knows whether it was done
-     */
+    /** @param answered {@link #NEVER} if the outcome is unknown */
     private record Event(
             String register, Operation operation, long called, long answered, String client) {}
 
     private final AtomicLong moments = new AtomicLong();
     private final ConcurrentLinkedQueue<Event> events = new ConcurrentLinkedQueue<>();
 
-    /** The moment now; taken before a call. */
+    /** Returns the current logical time. Call it before starting an operation. */
     public long moment() {
         return moments.incrementAndGet();
     }
 
-    /** Notes an operation with its answer, which has come just now. */
+    /** Records an operation whose response has just arrived. */
     public void answered(String client, String register, long called, Operation operation) {
         events.add(new Event(register, operation, called, moments.incrementAndGet(), client));
     }
 
-    /** Notes an operation that may have been done, or may yet be. */
+    /** Records an operation that may have taken effect, or may still do so. */
     public void unknown(String client, String register, long called, Operation operation) {
         events.add(new Event(register, operation, called, NEVER, client));
     }
 
-    /** How many operations were noted. */
+    /** Returns the number of recorded operations. */
     public int size() {
         return events.size();
     }
 
-    /** Of how many nobody knows whether they were done. */
+    /** Returns the number of operations with an unknown outcome. */
     public long unknowns() {
         return events.stream().filter(event -> event.answered() == NEVER).count();
     }
 
-    /**
-     * What is wrong, for a person; empty when the history is linearizable. All registers begin with
-     * {@code initial}.
-     */
+    /** Describes a violation; empty if the history is linearizable. All registers start with {@code initial}. */
     public Optional<String> fault(String initial) {
         TreeMap<String, List<Event>> byRegister = new TreeMap<>();
         for (Event event : events) {
@@ -123,11 +104,11 @@ public final class History {
         return Optional.empty();
     }
 
-    /** For one register. */
+    /** The search for one register. */
     private static final class Search {
         private record Seen(BitSet done, String value) {}
 
-        /** A choice that was made, to be undone: which operation, and the value before it. */
+        /** A backtracking point: the chosen operation and the value before it. */
         private record Choice(int operation, String before) {}
 
         private final List<Event> events;
@@ -174,16 +155,15 @@ public final class History {
             return true;
         }
 
-        /**
-         * The first operation from there on that may be next and leads to where the search has not
-         * been; or -1.
-         */
+        /** Returns the first operation from the given index that can come next and leads to an unvisited state, or -1. */
         private int next(int from, String value) {
             long bound = firstAnswer();
             for (int i = done.nextClearBit(0); i < events.size(); i = done.nextClearBit(i + 1)) {
                 Event event = events.get(i);
                 if (event.called() > bound) {
-                    return -1; // another was answered before this, or any after it, was called
+                    // Another operation completed before this one, and all later ones, were
+                    // called.
+                    return -1;
                 }
                 Optional<String> after = event.operation().after(value);
                 if (i >= from && after.isPresent()) {

@@ -21,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** As much of RFC 5321 as a test needs; takes connections one after the other. */
+/** Minimal SMTP server (RFC 5321) for tests. Serves one connection at a time. */
 public final class MailServer implements Closeable {
 
     private static final long PATIENCE_S = 60;
@@ -41,30 +41,30 @@ public final class MailServer implements Closeable {
         return socket.getLocalPort();
     }
 
-    /** Refuses a recipient from now on. */
+    /** Rejects a recipient from now on. */
     public void refuse(String recipient) {
         refused.add("RCPT TO:<" + recipient + ">");
     }
 
-    /** Says so to who greets it with EHLO. */
+    /** Advertises an extension in the EHLO reply. */
     public void offer(String offered) {
         extension = offered;
     }
 
-    /** Answers so many connections that it has no time. */
+    /** Rejects the next connections with 421. */
     public void beBusy(int connections) {
         busy.set(connections);
     }
 
-    /** Waits until a connection more was told that there is no time. */
+    /** Waits until one more connection has been rejected as busy. */
     public void awaitTurnedAway() throws InterruptedException {
         assertThat(turnedAway.tryAcquire(PATIENCE_S, SECONDS)).isTrue();
     }
 
-    /** All that a client said in the next session with a letter. */
+    /** Returns the client's lines from the next session that delivered a message. */
     public List<String> next() throws InterruptedException {
         List<String> next = sessions.poll(PATIENCE_S, SECONDS);
-        assertThat(next).as("a letter within %s s", PATIENCE_S).isNotNull();
+        assertThat(next).as("a message within %s s", PATIENCE_S).isNotNull();
         return next;
     }
 
@@ -77,7 +77,7 @@ public final class MailServer implements Closeable {
             try (Socket client = socket.accept()) {
                 serve(client);
             } catch (IOException ended) {
-                continue;
+                // The client disconnected, or the server was closed.
             }
         }
     }

@@ -6,16 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Children that outlive a test's program, and would write into its folder while that is deleted.
- */
+/** Kills child processes that outlive a test's program and would write to its directory while it is being deleted. */
 public final class Orphans {
 
     private Orphans() {}
 
-    /**
-     * Kills the processes whose command line names a test's own folder, and waits for their end.
-     */
+    /** Kills the processes whose command line contains the test's directory, and waits until they have exited. */
     public static void end(Path folder) {
         try {
             Patience.await(
@@ -38,7 +34,7 @@ public final class Orphans {
                 .toList();
     }
 
-    /** Empty for a zombie too, which in a container nobody may ever reap. */
+    /** Returns the command line. It is empty for a zombie, which may never be reaped in a container. */
     private static String commandLine(ProcessHandle process) {
         try {
             Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");

@@ -6,34 +6,29 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
-/** Waiting for what tells nobody when it happens: asks again and again, within a limit. */
+/** Polls, with a timeout, for conditions that provide no notification. */
 public final class Patience {
-    /** Far above what a busy computer needs; only failures wait so long. */
+    /** Generous even for a busy machine; only failures take this long. */
     public static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final int PAUSE_MS = 50;
 
     private Patience() {}
 
-    /** Something to wait for. */
+    /** A condition to wait for. */
     @FunctionalInterface
     public interface Probe {
-        /** Whether it is so now. */
+        /** Returns whether the condition holds now. */
         boolean holds() throws Exception;
     }
 
-    /**
-     * Asks until something holds.
-     *
-     * @param explanation of why it does not, asked for only then
-     * @throws AssertionError with the explanation after two minutes
-     */
+    /** Polls until the condition holds. @param explanation supplies diagnostics; called only on timeout @throws AssertionError with the explanation, after two minutes */
     public static void await(String wanted, Probe probe, Supplier<String> explanation)
             throws Exception {
         await(wanted, PAUSE_MS, probe, explanation);
     }
 
-    /** As {@link #await(String, Probe, Supplier)}, with another pause between questions. */
+    /** Like {@link #await(String, Probe, Supplier)}, with a custom polling interval. */
     public static void await(String wanted, int pauseMs, Probe probe, Supplier<String> explanation)
             throws Exception {
         long deadlineNs = System.nanoTime() + LIMIT.toNanos();
@@ -45,13 +40,13 @@ public final class Patience {
         }
     }
 
-    /** Lets time pass in which something is to go on, not a time to wait for something. */
+    /** Sleeps to let an activity continue for a while. Use {@code await} to wait for a condition. */
     public static void pause(long milliseconds) throws InterruptedException {
-        // Nobody counts it down.
+        // The latch is never counted down.
         boolean _ = new CountDownLatch(1).await(milliseconds, MILLISECONDS);
     }
 
-    /** Waits for the end of a thread. */
+    /** Waits for a thread to finish. */
     public static void join(Thread thread) {
         try {
             thread.join();

@@ -6,22 +6,18 @@ import java.net.Socket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * TCP ports for programs that a test starts later. One that the kernel chose and got back may be
- * chosen again in the meantime, for a listener or a connection; these lie below the kernel's range
- * (ip_local_port_range, ip(7)) and are given in turn. Any thread.
- */
+/** Allocates TCP ports for programs that a test starts later. A port that the kernel assigned and that was then released could be reassigned in the meantime, so these ports lie below the ephemeral range (ip_local_port_range, ip(7)) and are handed out in sequence. Thread-safe. */
 public final class Ports {
     private static final int FIRST = 20_000;
     private static final int COUNT = 12_000;
 
-    /** Builds that run side by side begin at different places. */
+    /** A random start keeps concurrent builds apart. */
     private static final AtomicInteger NEXT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
     private Ports() {}
 
-    /** One on which nobody listens, at any address. */
+    /** Returns a port that has no listener on any address. */
     public static int free() {
         for (int tries = 0; tries < COUNT; tries++) {
             int port = FIRST + NEXT.getAndIncrement() % COUNT;
@@ -32,11 +28,11 @@ public final class Ports {
         throw new IllegalStateException("no port is free");
     }
 
-    /** Whether nobody listens on it, at any address. */
+    /** Returns whether the port has no listener on any address. */
     public static boolean isFree(int port) {
         try (Socket probe = new Socket()) {
-            // Bound and never listening: a copy in a child that is just being forked hinders
-            // nobody.
+            // Bind without listening, so that a copy inherited by a child being forked does not
+            // block the port.
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(port));
             return true;

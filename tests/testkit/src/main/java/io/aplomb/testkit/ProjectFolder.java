@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The folder of the project, and its own files without what builds leave there. */
+/** The project's root directory and its source files, excluding build output. */
 public final class ProjectFolder {
     private static final Set<String> NOT_OURS = Set.of(".git", "target", ".idea", ".vscode", "out");
 
     private ProjectFolder() {}
 
-    /** The folder of {@code mvnw}, from whichever module the tests run in. */
+    /** Returns the directory that contains {@code mvnw}, from any module. */
     public static Path root() {
         Path folder = Path.of("").toAbsolutePath();
         while (!Files.exists(folder.resolve("mvnw"))) {
@@ -28,7 +28,7 @@ public final class ProjectFolder {
         return folder;
     }
 
-    /** Every file of the project, by its path from the root. */
+    /** Returns every project file, relative to the root. */
     public static List<Path> files() {
         Path root = root();
         try (Stream<Path> all = Files.walk(root)) {

@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** Rights that a test needs of the user who runs it. */
+/** Skips tests for which the current user lacks privileges. */
 public final class RequiredRights {
     private static final int ROOT = 0;
 
     private RequiredRights() {}
 
-    /** Skips the test, with the reason, unless root runs it: it makes network namespaces. */
+    /** Skips the test unless it runs as root, which it needs to create network namespaces. */
     public static void root() {
         try {
             Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");

@@ -6,28 +6,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.opentest4j.TestAbortedException;
 
-/**
- * A program of the machine that a test needs: {@code haproxy}, {@code varnishtest}.
- *
- * <p>On a developer's machine a missing one skips the test. In CI ({@code CI=true}), where {@code
- * .ci/setup} installs them all, it fails: a check that is silently skipped there would prove
- * nothing.
- */
+/** Locates external programs that tests need, such as {@code haproxy} and {@code varnishtest}. <p>A missing program skips the test on a developer's machine. In CI ({@code CI=true}), where {@code .ci/setup} installs them all, it fails the test, so that no check is skipped silently. */
 public final class RequiredTool {
     private RequiredTool() {}
 
-    /**
-     * The path of the program, found on PATH or in the system folders.
-     *
-     * @throws TestAbortedException when it is missing, which JUnit counts as skipped
-     * @throws AssertionError when it is missing in CI
-     */
+    /** Returns the path of a program on PATH or in the system directories. @throws TestAbortedException if it is missing, which JUnit reports as skipped @throws AssertionError if it is missing in CI */
     public static Path path(String program) {
         return path(program, System.getenv());
     }
 
     static Path path(String program, Map<String, String> environment) {
-        // Servers live in sbin, which ordinary users often do not have on PATH.
+        // Servers are in sbin, which is often not on an ordinary user's PATH.
         String folders = environment.getOrDefault("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin";
         for (String folder : folders.split(":")) {
             Path file = Path.of(folder, program);
@@ -39,12 +28,7 @@ public final class RequiredTool {
                 program + " is not installed; .ci/setup installs what the tests use", environment);
     }
 
-    /**
-     * A program that the build of another module puts in place.
-     *
-     * @throws TestAbortedException when it is missing, which JUnit counts as skipped
-     * @throws AssertionError when it is missing in CI
-     */
+    /** Returns a program that another module's build produces. @throws TestAbortedException if it is missing, which JUnit reports as skipped @throws AssertionError if it is missing in CI */
     public static Path built(Path program) {
         return Files.isExecutable(program)
                 ? program

@@ -9,20 +9,17 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 
-/** Opens connections to what is tested. */
+/** Opens client connections to the system under test. */
 public final class ScriptedClient {
 
     private ScriptedClient() {}
 
-    /**
-     * Connects. Whoever is accepted and reset before that is known here has a connection, too: one
-     * that has ended.
-     */
+    /** Connects. If the peer accepts and resets the connection before connect returns, the result is a connection at end of stream. */
     public static Wire connect(SocketAddress address) {
         return connect(new Socket(), address);
     }
 
-    /** The same with a socket of the caller's, such as one that speaks TLS. */
+    /** Connects using the caller's socket, such as a TLS socket. */
     public static Wire connect(Socket socket, SocketAddress address) {
         try {
             socket.connect(address, Wire.PATIENCE_MS);
@@ -36,12 +33,12 @@ public final class ScriptedClient {
         }
     }
 
-    /** To a port on 127.0.0.1. */
+    /** Connects to a port on 127.0.0.1. */
     public static Wire connect(int port) {
         return connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** To a port on 127.0.0.1, as the client with another address of 127.0.0.0/8. */
+    /** Connects to a port on 127.0.0.1 from another address in 127.0.0.0/8. */
     public static Wire connectFrom(String source, int port) {
         Socket socket = new Socket();
         try {
@@ -52,7 +49,7 @@ public final class ScriptedClient {
         return connect(socket, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** With a receive buffer so small that a sender soon has to wait. */
+    /** Connects with a small receive buffer, so that the sender soon blocks. */
     public static Wire connectWithSmallWindow(int port, int receiveBufferBytes) {
         Socket socket = new Socket();
         try {

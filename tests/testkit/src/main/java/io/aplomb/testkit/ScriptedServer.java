@@ -12,10 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/**
- * A server in a test, on a port of 127.0.0.1 that the kernel chose: either the test accepts and
- * plays each connection itself ({@link #accept}), or a script runs for each ({@link #running}).
- */
+/** A test server on 127.0.0.1. Either the test accepts and drives each connection itself ({@link #accept}), or a script runs for each one ({@link #running}). */
 public final class ScriptedServer implements Closeable {
 
     private static final int BACKLOG = 128;
@@ -28,12 +25,12 @@ public final class ScriptedServer implements Closeable {
         this.listening = listening;
     }
 
-    /** Listens; connections wait for {@link #accept}. */
+    /** Listens on a free port; connections wait for {@link #accept}. */
     public static ScriptedServer listening() {
         return listening(0);
     }
 
-    /** Listens on a given port, 0 for any. */
+    /** Listens on the given port, or on a free one if it is 0. */
     public static ScriptedServer listening(int port) {
         try {
             ServerSocket socket = new ServerSocket();
@@ -46,7 +43,7 @@ public final class ScriptedServer implements Closeable {
         }
     }
 
-    /** Runs the script on a thread of its own for each connection until the server is closed. */
+    /** Runs the script on a new thread for each connection until the server is closed. */
     public static ScriptedServer running(Consumer<Wire> script) {
         return running(0, script);
     }
@@ -57,12 +54,12 @@ public final class ScriptedServer implements Closeable {
         return server;
     }
 
-    /** Gives each request with or without body this answer until the client closes. */
+    /** Sends this response to every request, with or without a body, until the client closes. */
     public static ScriptedServer answering(String response) {
         return answering(0, response);
     }
 
-    /** The same on a given port: a server that was closed comes back. */
+    /** Like {@link #answering(String)}, but on a given port, for restarting a closed server. */
     public static ScriptedServer answering(int port, String response) {
         return running(
                 port,
@@ -78,7 +75,7 @@ public final class ScriptedServer implements Closeable {
         return listening.getLocalPort();
     }
 
-    /** How many connections were accepted so far. */
+    /** Returns the number of connections accepted so far. */
     public int acceptedCount() {
         return accepted.get();
     }
@@ -91,7 +88,7 @@ public final class ScriptedServer implements Closeable {
             Wire wire = new Wire(socket);
             open.add(wire);
             if (listening.isClosed()) {
-                // it came out of the kernel's queue while all others were being closed
+                // It was accepted while the other connections were being closed.
                 wire.close();
             }
             return wire;
@@ -112,7 +109,7 @@ public final class ScriptedServer implements Closeable {
         }
     }
 
-    /** The end of the client's interest is the normal end of a script that loops. */
+    /** Runs a script. A looping script normally ends with an error when the client disconnects. */
     private void play(Consumer<Wire> script, Wire wire) {
         try (wire) {
             script.accept(wire);

@@ -11,14 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.OptionalInt;
 
-/**
- * One end of a TCP connection in a test, driven step by step: send these octets, expect those.
- * Texts are ISO 8859-1. Reading waits at most {@value #PATIENCE_MS} ms; a script that does not go
- * as written fails with {@link AssertionError}.
- */
+/** One end of a TCP connection that a test drives step by step, sending and expecting bytes. Strings are ISO 8859-1. Reads time out after {@value #PATIENCE_MS} ms, and any deviation from the script throws {@link AssertionError}. Not thread-safe. */
 public final class Wire implements Closeable {
 
-    /** Far above what loopback needs even on a busy machine; only failures wait so long. */
+    /** Generous even for a busy machine; only failures take this long. */
     static final int PATIENCE_MS = 60_000;
 
     private static final int LINGER_RESET = 0;
@@ -42,7 +38,7 @@ public final class Wire implements Closeable {
         this.in = in;
     }
 
-    /** The peer has reset it already. */
+    /** Returns a connection that the peer has already reset. */
     static Wire ended(Socket socket) {
         return new Wire(socket, InputStream.nullInputStream());
     }
@@ -51,7 +47,7 @@ public final class Wire implements Closeable {
         return socket;
     }
 
-    /** Sends a text as it is. */
+    /** Sends a string unchanged. */
     public Wire send(String text) {
         return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -65,7 +61,7 @@ public final class Wire implements Closeable {
         }
     }
 
-    /** Reads exactly that text. */
+    /** Reads exactly the given text, or fails. */
     public Wire expect(String text) {
         String got = read(text.length());
         if (!got.equals(text)) {
@@ -74,21 +70,21 @@ public final class Wire implements Closeable {
         return this;
     }
 
-    /** Reads up to so many octets; fewer only at the end of the stream. */
+    /** Reads the given number of bytes, or fewer at the end of the stream. */
     public String read(int count) {
         return new String(readBytes(count), StandardCharsets.ISO_8859_1);
     }
 
-    /** Reads up to so many octets; fewer only at the end of the stream. */
+    /** Reads the given number of bytes, or fewer at the end of the stream. */
     public byte[] readBytes(int count) {
         try {
             return in.readNBytes(count);
         } catch (IOException failure) {
-            throw new AssertionError("while reading " + count + " octets", failure);
+            throw new AssertionError("while reading " + count + " bytes", failure);
         }
     }
 
-    /** Reads one octet, if there is one before the end. */
+    /** Reads one byte; empty at the end of the stream. */
     private OptionalInt readOne() {
         try {
             int octet = in.read();
@@ -98,7 +94,7 @@ public final class Wire implements Closeable {
         }
     }
 
-    /** Reads up to and with the text; fails if the stream ends before. */
+    /** Reads up to and including the text. Fails if the stream ends first. */
     public String readUntil(String end) {
         StringBuilder got = new StringBuilder();
         while (got.length() < end.length() || got.lastIndexOf(end) != got.length() - end.length()) {
@@ -111,14 +107,12 @@ public final class Wire implements Closeable {
         return got.toString();
     }
 
-    /** Reads the head of a message, empty line included. */
+    /** Reads a message head, including the empty line. */
     public String readHead() {
         return readUntil("\r\n\r\n");
     }
 
-    /**
-     * Reads a message whose body has a Content-Length, chunks, or nothing when neither is given.
-     */
+    /** Reads an HTTP message. It has a body only if it has a Content-Length or is chunked. */
     public String readMessage() {
         String head = readHead();
         String lower = head.toLowerCase(Locale.ROOT);
@@ -157,13 +151,13 @@ public final class Wire implements Closeable {
         return trailers.toString();
     }
 
-    /** Reads all there is until the end. */
+    /** Reads to the end of the stream. */
     public String readToEnd() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         try {
             in.transferTo(all);
         } catch (SocketException reset) {
-            // A reset is an end too; expectEnd tells them apart where it matters.
+            // A reset also counts as the end of the stream.
             return all.toString(StandardCharsets.ISO_8859_1);
         } catch (IOException failure) {
             throw new AssertionError(
@@ -172,7 +166,7 @@ public final class Wire implements Closeable {
         return all.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** The peer has closed (or reset) and nothing was left to read. */
+    /** Asserts that the peer closes or resets the connection without sending more data. */
     public void expectEnd() {
         String rest = readToEnd();
         if (!rest.isEmpty()) {
@@ -180,7 +174,7 @@ public final class Wire implements Closeable {
         }
     }
 
-    /** Says that nothing more will be sent. */
+    /** Shuts down the output. */
     public Wire finishSending() {
         try {
             socket.shutdownOutput();
@@ -190,7 +184,7 @@ public final class Wire implements Closeable {
         }
     }
 
-    /** Ends the connection with a reset. */
+    /** Closes the connection with a reset. */
     public void reset() {
         try {
             socket.setSoLinger(true, LINGER_RESET);

@@ -1,4 +1,4 @@
-/** What tests share: virtual clock, seeded forAll, scripted clients and servers. Never shipped. */
+/** Shared test support: virtual clock, seeded forAll, scripted clients and servers. Never shipped. */
 @NullMarked
 package io.aplomb.testkit;
 

@@ -1,17 +1,17 @@
 package io.aplomb.balancer.expr;
 
-/** An argument of a fetch or converter is not right; the message says why, in the user's words. */
+/** Signals an invalid argument of a fetch or converter. The message is shown to the operator. */
 public final class ArgumentException extends Exception {
 
     private final int index;
 
-    /** The argument at this index (from 0) is wrong for this reason. */
+    /** Creates an exception for the argument at the given zero-based index. */
     public ArgumentException(int index, String reason) {
         super(reason, null, false, false);
         this.index = index;
     }
 
-    /** Which argument, from 0. */
+    /** Returns the zero-based index of the invalid argument. */
     public int index() {
         return index;
     }

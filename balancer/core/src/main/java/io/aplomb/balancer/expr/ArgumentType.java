@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr;
 
-/** What an argument of a fetch or converter must be; the label stands in messages. */
+/** Type of an argument of a fetch or converter. */
 public enum ArgumentType {
     INTEGER("integer"),
     TEXT("string"),
@@ -25,12 +25,12 @@ public enum ArgumentType {
         this.label = label;
     }
 
-    /** The word for messages. */
+    /** Returns the name used in messages. */
     public String label() {
         return label;
     }
 
-    /** Whether it names something declared elsewhere in the configuration. */
+    /** Returns whether the argument names something declared elsewhere in the configuration. */
     public boolean isReference() {
         return switch (this) {
             case FRONTEND, BACKEND, TABLE, SERVER, USER_LIST -> true;

@@ -10,10 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The arguments of one use of a fetch or converter, checked against its parameters. Asking for an
- * argument as something its parameter is not is a bug.
- */
+/** Arguments of one use of a fetch or converter, validated against its parameters. Reading an argument as the wrong type throws {@link IllegalStateException}. */
 public final class Arguments {
 
     private final List<@Nullable Object> values;
@@ -32,57 +29,57 @@ public final class Arguments {
         this.position = position;
     }
 
-    /** Whether the argument was given. */
+    /** Returns whether the argument is present. */
     public boolean has(int index) {
         return index < values.size() && values.get(index) != null;
     }
 
-    /** A text; also the name in a reference, a regular expression, the path of a map. */
+    /** Returns a string argument, which may also be a reference, a regular expression or a map path. */
     public String text(int index) {
         return as(String.class, index);
     }
 
-    /** A text, or the fallback when not given. */
+    /** Returns a string argument, or the fallback if it is absent. */
     public String text(int index, String fallback) {
         return has(index) ? text(index) : fallback;
     }
 
-    /** A text, or null when not given. */
+    /** Returns a string argument, or null if it is absent. */
     public @Nullable String textOrNull(int index) {
         return has(index) ? text(index) : null;
     }
 
-    /** An integer; also a delay in milliseconds, a size in bytes, a mask's length in bits. */
+    /** Returns a numeric argument: an integer, a delay in milliseconds or a size in bytes. */
     public long integer(int index) {
         return as(Long.class, index);
     }
 
-    /** As {@link #integer(int)}, or the fallback when not given. */
+    /** Returns a numeric argument, or the fallback if it is absent. */
     public long integer(int index, long fallback) {
         return has(index) ? integer(index) : fallback;
     }
 
-    /** An address. */
+    /** Returns an address argument. */
     public IpAddress address(int index) {
         return as(IpAddress.class, index);
     }
 
-    /** A variable. */
+    /** Returns a variable name argument. */
     public VariableName variable(int index) {
         return as(VariableName.class, index);
     }
 
-    /** Where files come from. */
+    /** Returns the provider of files that expressions refer to. */
     public SampleResources resources() {
         return resources;
     }
 
-    /** The maps of the configuration. */
+    /** Returns the configuration's maps and pattern sets. */
     public PatternSets patterns() {
         return patterns;
     }
 
-    /** Where the expression stands. */
+    /** Returns the source position of the expression. */
     public SourcePosition position() {
         return position;
     }

@@ -3,15 +3,10 @@ package io.aplomb.balancer.expr;
 import io.aplomb.balancer.expr.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** A converter with its arguments. Immutable, for any thread. */
+/** Converter bound to its arguments. Immutable and thread-safe. */
 @FunctionalInterface
 public interface CompiledConverter {
 
-    /**
-     * The converted sample, or null when it cannot be converted: then the whole expression gives
-     * none.
-     *
-     * @param value already of the converter's input type
-     */
+    /** Returns the converted sample, or null on failure, in which case the whole expression yields no sample. @param value the input, already cast to the converter's input type */
     @Nullable Value convert(SampleContext context, Value value);
 }

@@ -4,26 +4,20 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A fetch with its arguments: reads one sample out of a stream. Immutable, for any thread. */
+/** Fetch bound to its arguments, which reads one sample from a stream. Immutable and thread-safe. */
 @FunctionalInterface
 public interface CompiledFetch {
 
-    /** The sample, or null when there is none. */
+    /** Returns the sample, or null if there is none. */
     @Nullable Value fetch(SampleContext context);
 
-    /**
-     * Whether any of the samples passes the test: an ACL looks at every occurrence of a header,
-     * where {@link #fetch} gives one. The test itself may say no to all of them.
-     */
+    /** Returns whether any occurrence of the sample passes the test. An ACL tests every occurrence of a header, whereas {@link #fetch} returns only one. */
     default boolean any(SampleContext context, Predicate<Value> test) {
         Value value = fetch(context);
         return value != null && test.test(value);
     }
 
-    /**
-     * Whether more input could still change what {@link #fetch} gives now, or make it give
-     * something. Only fetches of content in motion say yes.
-     */
+    /** Returns whether more input could still change the result of {@link #fetch}. Only fetches of content that is still arriving return true. */
     default boolean mayChange(SampleContext context) {
         return false;
     }

@@ -1,22 +1,13 @@
 package io.aplomb.balancer.expr;
 
-/**
- * A converter of HAProxy's manual, section 7.3.1.
- *
- * @param signature how it is written
- * @param compiler binds it to its arguments
- */
+/** Definition of a converter (HAProxy manual, section 7.3.1). @param signature its name, parameters and types @param compiler binds it to its arguments */
 public record Converter(Signature signature, Compiler compiler) {
 
-    /** Binds a converter to checked arguments. */
+    /** Factory that binds a converter to validated arguments. */
     @FunctionalInterface
     public interface Compiler {
 
-        /**
-         * The converter with its arguments.
-         *
-         * @throws ArgumentException when they do not go together
-         */
+        /** Returns the converter bound to the arguments. @throws ArgumentException if the arguments are invalid or inconsistent */
         CompiledConverter compile(Arguments arguments) throws ArgumentException;
     }
 }

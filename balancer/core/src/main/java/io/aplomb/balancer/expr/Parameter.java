@@ -1,25 +1,19 @@
 package io.aplomb.balancer.expr;
 
-/**
- * One parameter of a fetch or converter.
- *
- * @param name for messages and documentation
- * @param least smallest value where it is a number
- * @param most largest value where it is a number
- */
+/** One parameter of a fetch or converter. @param name the name used in messages and documentation @param least the smallest value of a numeric parameter @param most the largest value of a numeric parameter */
 public record Parameter(String name, ArgumentType type, boolean required, long least, long most) {
 
-    /** A parameter which must be given. */
+    /** Returns a required parameter. */
     public static Parameter required(String name, ArgumentType type) {
         return new Parameter(name, type, true, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** A parameter which may be left out. */
+    /** Returns an optional parameter. */
     public static Parameter optional(String name, ArgumentType type) {
         return new Parameter(name, type, false, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** The same with bounds, both inclusive. */
+    /** Returns a copy with the given inclusive bounds. */
     public Parameter within(long lowest, long highest) {
         return new Parameter(name, type, required, lowest, highest);
     }

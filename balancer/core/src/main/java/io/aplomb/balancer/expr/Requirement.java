@@ -1,34 +1,34 @@
 package io.aplomb.balancer.expr;
 
-/** What a fetch reads; where it may be used follows from it (manual section 7.3, headings). */
+/** Kind of data that a fetch reads, which determines where the fetch may be used (see the headings of manual section 7.3). */
 public enum Requirement {
-    /** The process, its proxies, its clock: always there. */
+    /** The process, its proxies and its clock. Always available. */
     INTERNAL("internal state"),
     /** The client's connection. */
     CLIENT_CONNECTION("client-side connection"),
-    /** TLS of the client's connection, after the handshake. */
+    /** The TLS session of the client's connection, after the handshake. */
     CLIENT_SESSION("client session"),
     /** The stream and what it tracks. */
     STREAM("stream"),
-    /** Octets received from the client. */
+    /** Bytes received from the client. */
     REQUEST_PAYLOAD("request payload"),
     /** The request's head. */
     REQUEST_HEAD("HTTP request headers"),
-    /** The request's body, as far as received. */
+    /** The part of the request body received so far. */
     REQUEST_BODY("HTTP request body"),
-    /** The backend chosen. */
+    /** The selected backend. */
     BACKEND("backend"),
-    /** The server chosen. */
+    /** The selected server. */
     SERVER("server"),
     /** The connection to the server. */
     SERVER_CONNECTION("server-side connection"),
-    /** Octets received from the server. */
+    /** Bytes received from the server. */
     RESPONSE_PAYLOAD("response payload"),
     /** The response's head. */
     RESPONSE_HEAD("HTTP response headers"),
-    /** The response's body, as far as received. */
+    /** The part of the response body received so far. */
     RESPONSE_BODY("HTTP response body"),
-    /** The figures of a finished stream. */
+    /** The timers and counters of a finished stream. */
     LOG("end of session");
 
     private final String label;
@@ -37,7 +37,7 @@ public enum Requirement {
         this.label = label;
     }
 
-    /** Words for messages: "HTTP request headers". */
+    /** Returns the name used in messages, such as "HTTP request headers". */
     public String label() {
         return label;
     }

@@ -18,128 +18,121 @@ import io.aplomb.http.HttpHead;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an expression may read: one stream and the world around it. Implemented by the data path per
- * stream and called on the stream's event loop only. Null means absent: a fetch which asks for it
- * gives no sample.
- */
+/** Data available to an expression: one stream and its environment. The data path provides one instance per stream. If a method returns null, a fetch that needs the value yields no sample. <p>Confined to the stream's event loop. */
 public interface SampleContext {
 
-    /** Microseconds since 1970, UTC. */
+    /** Returns the time in microseconds since the epoch. */
     long wallClockUs();
 
-    /** A clock that never goes back, in nanoseconds. */
+    /** Returns a monotonic time in nanoseconds. */
     long monotonicNs();
 
-    /** The zone of local times in log lines. */
+    /** Returns the time zone of local times in log lines. */
     ZoneId timeZone();
 
-    /** 64 random bits. */
+    /** Returns 64 random bits. */
     long nextRandom();
 
-    /** The program. */
+    /** Returns information about the process. */
     ProcessFacts process();
 
-    /** The client's connection. */
+    /** Returns the client connection. */
     ConnectionFacts clientConnection();
 
-    /** The socket which accepted it; null in a health check. */
+    /** Returns the listener that accepted the connection, or null in a health check. */
     @Nullable ListenerFacts listener();
 
-    /** The connection to the server, once there is one. */
+    /** Returns the server connection, or null if there is none yet. */
     @Nullable ConnectionFacts serverConnection();
 
-    /** The request's head, once complete. */
+    /** Returns the request head, or null until it is complete. */
     @Nullable HttpHead requestHead();
 
-    /** The response's head, once complete. */
+    /** Returns the response head, or null until it is complete. */
     @Nullable HttpHead responseHead();
 
-    /** Octets of the request's connection not yet forwarded: for rules that inspect content. */
+    /** Returns the client's bytes that have not been forwarded yet, for content inspection. */
     @Nullable Payload requestPayload();
 
-    /** Octets of the response's connection not yet forwarded. */
+    /** Returns the server's bytes that have not been forwarded yet. */
     @Nullable Payload responsePayload();
 
-    /** The request's body as far as it was waited for. */
+    /** Returns the buffered part of the request body. */
     @Nullable Payload requestBody();
 
-    /** The response's body as far as it was waited for. */
+    /** Returns the buffered part of the response body. */
     @Nullable Payload responseBody();
 
-    /** Whether no more input will be waited for: then a sample not there is really absent. */
+    /** Returns whether the stream has stopped waiting for input, so that a missing sample is final. */
     boolean inputIsFinal();
 
-    /** The frontend. */
+    /** Returns the frontend. */
     ProxyFacts frontend();
 
-    /** The backend, once chosen. */
+    /** Returns the backend, or null until one is selected. */
     @Nullable ProxyFacts backend();
 
-    /** The server, once chosen. */
+    /** Returns the server, or null until one is selected. */
     @Nullable ServerFacts server();
 
-    /** All proxies. */
+    /** Returns the directory of all proxies. */
     ProxyDirectory proxies();
 
-    /** The stream's variables. */
+    /** Returns the stream's variables. */
     Variables variables();
 
-    /** Stick tables and what the stream tracks. */
+    /** Returns the stick tables and the entries that the stream tracks. */
     StickTables tables();
 
-    /**
-     * What the response is compressed with, as configurations name it: empty when it is not, null
-     * where no proxy on its way compresses anything.
-     */
+    /** Returns the configuration name of the response's compression algorithm: empty if the response is not compressed, null if none of the stream's proxies enables compression. */
     @Nullable String compression();
 
-    /** What was captured. */
+    /** Returns the stream's captures. */
     Captures captures();
 
-    /** The userlists. */
+    /** Returns the userlists. */
     UserLists userLists();
 
-    /** The stream's unique id, null when none is configured. */
+    /** Returns the stream's unique ID, or null if none is configured. */
     @Nullable String uniqueId();
 
-    /** Whether it is the first request on its connection. */
+    /** Returns whether this is the first request on its connection. */
     boolean firstRequest();
 
-    /** Priority class set by a rule, 0 when none. */
+    /** Returns the priority class set by a rule, or 0. */
     int priorityClass();
 
-    /** Null where nothing is measured. */
+    /** Returns the task's CPU and latency measurements, or null if they are not collected. */
     default @Nullable TaskFacts task() {
         return null;
     }
 
-    /** Priority offset in milliseconds set by a rule, 0 when none. */
+    /** Returns the priority offset in milliseconds set by a rule, or 0. */
     int priorityOffsetMs();
 
-    /** The figures of the stream for logs; null where no stream is. */
+    /** Returns the stream's log data, or null outside a stream. */
     @Nullable LogFacts logFacts();
 
-    /** What rules have decided; null where no stream is. */
+    /** Returns the state set by rules, or null outside a stream. */
     default @Nullable RuleFacts ruleState() {
         return null;
     }
 
-    /** Whether what came in TCP mode is known to be no HTTP request. */
+    /** Returns whether the data received in TCP mode is known not to be an HTTP request. */
     default boolean isNotHttp() {
         return false;
     }
 
-    /** The proxy in whose section the expression stands, null when that is not known. */
+    /** Returns the name of the proxy whose section contains the expression, or null if unknown. */
     default @Nullable String section() {
         return null;
     }
 
-    /** Whether the client takes us for its forward proxy: {@code option http-use-proxy-header}. */
+    /** Returns whether the client addresses this proxy as a forward proxy ({@code option http-use-proxy-header}). */
     default boolean isProxyRequest() {
         return false;
     }
 
-    /** Writes a line to a ring, {@code stdout} or {@code stderr}; only streams have any. */
+    /** Writes a line to a ring, {@code stdout} or {@code stderr}. Does nothing outside a stream. */
     default void debug(String sink, String line) {}
 }

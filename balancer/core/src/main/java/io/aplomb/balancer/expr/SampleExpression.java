@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A fetch followed by converters, compiled. Immutable, for any thread. */
+/** Compiled sample expression: a fetch followed by converters. Immutable and thread-safe. */
 public final class SampleExpression {
 
     private static final Set<String> PARSERS =
@@ -39,24 +39,24 @@ public final class SampleExpression {
         this.outputType = type;
     }
 
-    /** The sample, or null when there is none: the fetch had nothing or a converter failed. */
+    /** Returns the sample, or null if the fetch found nothing or a converter failed. */
     public @Nullable Value evaluate(SampleContext context) {
         return convert(context, fetch.fetch(context));
     }
 
-    /** As {@link #evaluate}, then cast; null when the cast fails. */
+    /** Returns the sample cast to the given type, or null if there is none or the cast fails. */
     public @Nullable Value evaluate(SampleContext context, SampleType wanted) {
         Value value = evaluate(context);
         return value == null ? null : value.castTo(wanted);
     }
 
-    /** As {@link #evaluate}, as text; null when there is none. */
+    /** Returns the sample as text, or null if there is none. */
     public @Nullable String evaluateText(SampleContext context) {
         Value value = evaluate(context);
         return value == null ? null : value.asText();
     }
 
-    /** Whether any occurrence of the sample passes the test, as ACLs need. */
+    /** Returns whether any occurrence of the sample passes the test. Used by ACLs. */
     public boolean any(SampleContext context, Predicate<Value> test) {
         return fetch.any(
                 context,
@@ -66,32 +66,32 @@ public final class SampleExpression {
                 });
     }
 
-    /** The type of what it gives; ANY when only the sample itself tells. */
+    /** Returns the output type, which is ANY if it is known only at run time. */
     public SampleType outputType() {
         return outputType;
     }
 
-    /** What it reads. */
+    /** Returns the kinds of data that the fetch reads. */
     public Set<Requirement> requires() {
         return fetchSignature.requires();
     }
 
-    /** Names it uses that the configuration must declare. */
+    /** Returns the names that the configuration must declare for this expression. */
     public List<Reference> references() {
         return references;
     }
 
-    /** Whether it stands alone, without converters. */
+    /** Returns whether any converter follows the fetch. */
     public boolean hasConverters() {
         return !steps.isEmpty();
     }
 
-    /** How the fetch is written. */
+    /** Returns the signature of the fetch. */
     public Signature fetchSignature() {
         return fetchSignature;
     }
 
-    /** The first thing it reads that is not there at that point, or null when all is. */
+    /** Returns the first requirement that is unavailable at the point, or null if all are available. */
     public @Nullable Requirement missingAt(UsePoint point) {
         Set<Requirement> missing = EnumSet.noneOf(Requirement.class);
         missing.addAll(requires());
@@ -99,10 +99,7 @@ public final class SampleExpression {
         return missing.isEmpty() ? null : missing.iterator().next();
     }
 
-    /**
-     * Whether more input could still change the sample or make one appear, so that a rule which
-     * waits for content should wait on. Never once the input is final.
-     */
+    /** Returns whether more input could still change or produce the sample, in which case a content rule should keep waiting. Returns false once the input is final. */
     public boolean mayChange(SampleContext context) {
         if (context.inputIsFinal()) {
             return false;
@@ -116,16 +113,13 @@ public final class SampleExpression {
         return headMissing || (fetch.mayChange(context) && !isJudged(context));
     }
 
-    /**
-     * A converter that parses a message gives nothing until it knows; then more input changes
-     * nothing.
-     */
+    /** Returns whether a message-parsing converter has produced its result. Such a converter yields nothing until it has enough input, and further input does not change the result. */
     private boolean isJudged(SampleContext context) {
         return steps.stream().anyMatch(step -> PARSERS.contains(step.signature().name()))
                 && evaluate(context) != null;
     }
 
-    /** The text it was compiled from. */
+    /** Returns the source text. */
     public String source() {
         return source;
     }
@@ -145,6 +139,6 @@ public final class SampleExpression {
         return value;
     }
 
-    /** One converter with its arguments. */
+    /** One converter bound to its arguments. */
     public record Step(Signature signature, CompiledConverter converter) {}
 }

@@ -1,22 +1,13 @@
 package io.aplomb.balancer.expr;
 
-/**
- * A sample fetch method of HAProxy's manual, sections 7.3.2 to 7.3.6.
- *
- * @param signature how it is written
- * @param compiler binds it to its arguments
- */
+/** Definition of a sample fetch method (HAProxy manual, sections 7.3.2 to 7.3.6). @param signature its name, parameters and types @param compiler binds it to its arguments */
 public record SampleFetch(Signature signature, Compiler compiler) {
 
-    /** Binds a fetch to checked arguments. */
+    /** Factory that binds a fetch to validated arguments. */
     @FunctionalInterface
     public interface Compiler {
 
-        /**
-         * The fetch with its arguments.
-         *
-         * @throws ArgumentException when they do not go together
-         */
+        /** Returns the fetch bound to the arguments. @throws ArgumentException if the arguments are invalid or inconsistent */
         CompiledFetch compile(Arguments arguments) throws ArgumentException;
     }
 }

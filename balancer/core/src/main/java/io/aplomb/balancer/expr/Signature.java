@@ -4,16 +4,7 @@ import io.aplomb.balancer.expr.value.SampleType;
 import java.util.List;
 import java.util.Set;
 
-/**
- * How a fetch or converter is written and what it gives.
- *
- * @param name its name of today
- * @param aliases further names, obsolete ones included
- * @param parameters in order; optional ones last
- * @param input what a converter takes (the value is cast to it first); ANY for a fetch
- * @param output what it gives
- * @param requires what it reads
- */
+/** Name, parameters and types of a fetch or converter. @param name the current name @param aliases other names, including deprecated ones @param parameters the parameters in order, optional ones last @param input the type to which a converter's input is cast; ANY for a fetch @param output the result type @param requires the kinds of data it reads */
 public record Signature(
         String name,
         List<String> aliases,
@@ -22,19 +13,18 @@ public record Signature(
         SampleType output,
         Set<Requirement> requires) {
 
-    /** Copies the collections. */
     public Signature {
         aliases = List.copyOf(aliases);
         parameters = List.copyOf(parameters);
         requires = Set.copyOf(requires);
     }
 
-    /** How many arguments must be given. */
+    /** Returns the number of required arguments. */
     public int requiredCount() {
         return (int) parameters.stream().filter(Parameter::required).count();
     }
 
-    /** What a converter makes of a type: one that takes and gives any passes it on. */
+    /** Returns the output type for an input type. A converter from ANY to ANY preserves the type. */
     public SampleType outputFor(SampleType taken) {
         return input == SampleType.ANY && output == SampleType.ANY ? taken : output;
     }

@@ -19,9 +19,9 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Where in a stream's life an expression is evaluated, and what can be read there. */
+/** Stage of a stream at which an expression is evaluated, with the data available at that stage. */
 public enum UsePoint {
-    /** While the configuration is read: process variables. */
+    /** Configuration loading, for process variables. */
     CONFIGURATION(EnumSet.of(INTERNAL)),
     /** {@code tcp-request connection}. */
     CONNECTION(EnumSet.of(INTERNAL, CLIENT_CONNECTION)),
@@ -62,7 +62,7 @@ public enum UsePoint {
         this.available = Collections.unmodifiableSet(available);
     }
 
-    /** What can be read there. */
+    /** Returns the kinds of data available at this point. */
     public Set<Requirement> available() {
         return available;
     }

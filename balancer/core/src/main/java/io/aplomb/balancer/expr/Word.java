@@ -2,10 +2,10 @@ package io.aplomb.balancer.expr;
 
 import io.aplomb.base.SourcePosition;
 
-/** One word of a configuration line, quotes and escapes undone, and where it starts. */
+/** One token of a configuration line, with quotes and escapes resolved, and its source position. */
 public record Word(String text, SourcePosition position) {
 
-    /** Whether it is exactly this text. */
+    /** Returns whether the token equals the given text. */
     public boolean is(String other) {
         return text.equals(other);
     }

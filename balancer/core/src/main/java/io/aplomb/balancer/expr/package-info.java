@@ -1,7 +1,4 @@
-/**
- * Samples, fetches, converters, matching, ACLs and log-format strings: HAProxy's expression engine,
- * pure.
- */
+/** HAProxy's expression engine: samples, fetches, converters, pattern matching, ACLs and log-format strings. Performs no I/O. */
 @NullMarked
 package io.aplomb.balancer.expr;
 

@@ -4,18 +4,7 @@ import io.aplomb.balancer.expr.pattern.PatternSet;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An {@code acme} section: who gives certificates out, and how they are asked for (RFC 8555;
- * HAProxy 3.2's manual, "ACME").
- *
- * @param directory where the authority says what it offers
- * @param client how the directory is reached
- * @param accountKey file of the account's key, which is made when it is not there
- * @param contact an address for mail, null for none
- * @param keys what keys the certificates have
- * @param tokens {@code map}: each token with the account's thumbprint, as long as the authority may
- *     ask for it
- */
+/** An {@code acme} section: a certificate authority and the settings for requesting certificates from it (RFC 8555; HAProxy 3.2 manual, "ACME"). @param directory the URL of the authority's ACME directory @param client the HTTP client settings for reaching it @param accountKey the account key file, which is created if missing @param contact an email address, or null @param keys the key type of the certificates @param tokens {@code map}: the tokens of pending challenges, each mapped to the account's thumbprint */
 public record AcmeAuthority(
         String name,
         URI directory,
@@ -26,7 +15,7 @@ public record AcmeAuthority(
         Challenge challenge,
         PatternSet tokens) {
 
-    /** How a name is proved to be ours. */
+    /** Method of proving control of a domain. */
     public enum Challenge {
         /** A token on port 80 (RFC 8555 section 8.3). */
         HTTP_01,
@@ -34,17 +23,13 @@ public record AcmeAuthority(
         TLS_ALPN_01
     }
 
-    /** The kind of a key. */
+    /** Key algorithm and its parameters. */
     public sealed interface KeyKind {
 
         /** {@code keytype RSA}. */
         record Rsa(int bits) implements KeyKind {}
 
-        /**
-         * {@code keytype ECDSA}.
-         *
-         * @param curve as NIST calls it, such as P-384
-         */
+        /** {@code keytype ECDSA}. @param curve the NIST name, such as P-384 */
         record Ecdsa(String curve) implements KeyKind {}
     }
 }

@@ -4,22 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What only a proxy with servers has.
- *
- * @param retries connection attempts after the first
- * @param redispatchInterval {@code option redispatch N}: every Nth retry may change server; a
- *     negative N counts from the last retry, so -1 is only the last; 0 is never
- * @param fullConn connections at which {@code minconn} servers reach their {@code maxconn}; 0: 10 %
- *     of the frontends' maxconn
- * @param rdpCookie name of the cookie of {@code persist rdp-cookie}, null for none
- * @param allBackups {@code option allbackups}
- * @param resilience outlier ejection, circuit breaker and retry budget, null for none of them
- * @param serverStateFile where {@code load-server-state-from-file} leads, null for nowhere
- * @param serversFile where some of its servers come from, null for none
- * @param fastCgi {@code use-fcgi-app}, null for none
- * @param hold {@code option hold}, null where a request without a server fails at once
- */
+/** Settings of the backend side of a proxy. @param retries connection attempts after the first @param redispatchInterval {@code option redispatch N}: every Nth retry may switch servers; a negative N counts from the last retry, so -1 means only the last; 0 means never @param fullConn the connection count at which {@code minconn} servers reach their {@code maxconn}; 0 for 10 % of the frontends' maxconn @param rdpCookie the cookie name of {@code persist rdp-cookie}, or null @param allBackups {@code option allbackups} @param resilience outlier ejection, circuit breaker and retry budget, or null if none is configured @param serverStateFile the file selected by {@code load-server-state-from-file}, or null @param serversFile the file that lists additional servers, or null @param fastCgi {@code use-fcgi-app}, or null @param hold {@code option hold}, or null if a request fails immediately when no server is available */
 public record BackendPart(
         Balance balance,
         HashType hashType,
@@ -53,10 +38,7 @@ public record BackendPart(
         retryOn = Set.copyOf(retryOn);
     }
 
-    /**
-     * Whether the algorithm knows only a server's configured weight and zero: no weight between can
-     * be set while it runs (manual 4.2 "balance", "hash-type").
-     */
+    /** Returns whether the algorithm is static, so that a server's weight can only be set to its configured value or zero at run time (manual 4.2, "balance" and "hash-type"). */
     public boolean hasFixedWeights() {
         return switch (balance) {
             case Balance.StaticRoundRobin _ -> true;
@@ -84,7 +66,7 @@ public record BackendPart(
         };
     }
 
-    /** When an idle server connection may carry another client's request ({@code http-reuse}). */
+    /** Policy for reusing an idle server connection for another client's request ({@code http-reuse}). */
     public enum HttpReuse {
         NEVER,
         SAFE,

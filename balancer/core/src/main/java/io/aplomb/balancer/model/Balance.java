@@ -2,41 +2,36 @@ package io.aplomb.balancer.model;
 
 import io.aplomb.balancer.expr.SampleExpression;
 
-/**
- * A {@code balance} algorithm with its arguments (manual 4.2 "balance"; IPVS for the last five).
- */
+/** A {@code balance} algorithm with its arguments (manual 4.2 "balance"). The last five come from IPVS. */
 public sealed interface Balance {
 
     record RoundRobin() implements Balance {}
 
-    /** The same shares in nginx's order. */
+    /** Weighted round robin in nginx's smooth order. */
     record SmoothRoundRobin() implements Balance {}
 
     record StaticRoundRobin() implements Balance {}
 
     record LeastConnections() implements Balance {}
 
-    /** {@code least-time}: by measured response times and requests in progress. */
+    /** {@code least-time}: selects by measured response time and requests in progress. */
     record LeastTime() implements Balance {}
 
-    /** {@code load-header(NAME)}: by the load, in percent, that servers tell in their responses. */
+    /** {@code load-header(NAME)}: selects by the load percentage that servers report in their responses. */
     record LoadHeader(String name) implements Balance {}
 
     record First() implements Balance {}
 
     record Source() implements Balance {}
 
-    /** {@code ip-hash}, nginx's way to bind a client's network to a server. */
+    /** {@code ip-hash}: nginx's mapping of a client's network to a server. */
     record AddressHash() implements Balance {}
 
-    /**
-     * @param lengthLimit bytes of the URI that count, 0 for all
-     * @param depthLimit directories that count, 0 for all
-     */
+    /** {@code uri}: hashes the request URI. @param lengthLimit the number of bytes to hash, 0 for all @param depthLimit the number of directories to hash, 0 for all */
     record Uri(boolean whole, boolean pathOnly, int lengthLimit, int depthLimit)
             implements Balance {}
 
-    /** {@code checkPost}: look into the body of a POST when the URI has no such parameter. */
+    /** {@code url_param}: hashes a query parameter. @param checkPost whether to search a POST body if the URI lacks the parameter */
     record UrlParameter(String name, boolean checkPost) implements Balance {}
 
     record Header(String name, boolean domainOnly) implements Balance {}

@@ -3,16 +3,7 @@ package io.aplomb.balancer.model;
 import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One listening address of a frontend (manual 5.1). A {@code bind} line with several addresses or a
- * port range makes several.
- *
- * @param id unique number in the frontend, shown as {@code sid} with {@code option socket-stats}
- * @param protocol of {@code proto}; null where the mode and the client decide
- * @param maxConn concurrent connections, 0 for no limit of its own
- * @param mss largest segment; a negative one is taken off the client's; 0 for the system's
- * @param access of a unix socket in the file system
- */
+/** One listening address of a frontend (manual 5.1). A {@code bind} line with several addresses or a port range produces several. @param id unique within the frontend, shown as {@code sid} with {@code option socket-stats} @param protocol from {@code proto}; null if the mode and the client determine it @param maxConn concurrent connections, 0 for no per-listener limit @param mss the maximum segment size; a negative value is subtracted from the client's; 0 for the system default @param access the owner and permissions of a unix socket file */
 public record Bind(
         int id,
         @Nullable String name,
@@ -33,12 +24,12 @@ public record Bind(
         ListenOptions options,
         SocketAccess access) {
 
-    /** The only one that clients may speak. */
+    /** The only protocol that clients may use. */
     public enum Protocol {
         HTTP_1,
-        /** They begin with it without asking. */
+        /** HTTP/2 with prior knowledge. */
         HTTP_2,
-        /** A session of TCP mode never goes on in HTTP mode. */
+        /** A TCP-mode session is never upgraded to HTTP mode. */
         NONE
     }
 

@@ -5,15 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where certificates and what belongs to them are looked for (manual 3.1).
- *
- * @param extras {@code ssl-load-extra-files}
- * @param dropsExtension {@code ssl-load-extra-del-ext}
- * @param issuerFolders {@code issuers-chain-path}
- * @param skipsRoots {@code ssl-skip-self-issued-ca}
- * @param keyFiles {@code ssl-key-file}: the files of keys by those of their certificates
- */
+/** Settings for locating certificates and their related files (manual 3.1). @param extras {@code ssl-load-extra-files} @param dropsExtension {@code ssl-load-extra-del-ext} @param issuerFolders {@code issuers-chain-path} @param skipsRoots {@code ssl-skip-self-issued-ca} @param keyFiles {@code ssl-key-file}: key files by certificate file */
 public record CertificateSearch(
         @Nullable String crtBase,
         @Nullable String caBase,
@@ -23,7 +15,7 @@ public record CertificateSearch(
         boolean skipsRoots,
         Map<String, String> keyFiles) {
 
-    /** What {@code ca-file} calls the machine's own authorities. */
+    /** The {@code ca-file} value that selects the system's trusted authorities. */
     public static final String SYSTEM_CA = "@system-ca";
 
     public static final CertificateSearch DEFAULT =
@@ -36,7 +28,7 @@ public record CertificateSearch(
         keyFiles = Map.copyOf(keyFiles);
     }
 
-    /** Files that are read without being named. */
+    /** Related files that are loaded implicitly. */
     public enum Extra {
         BUNDLE,
         OCSP,
@@ -44,29 +36,29 @@ public record CertificateSearch(
         KEY
     }
 
-    /** The files that may stand for one that is not there, one for each type of key. */
+    /** Returns the bundle files, one per key type, to try if the named file does not exist. */
     public List<String> bundle(String file) {
         return extras.contains(Extra.BUNDLE) ? List.of(file + ".ecdsa", file + ".rsa") : List.of();
     }
 
-    /** The name of a certificate's companion, such as {@code site.pem.ocsp}. */
+    /** Returns the name of a certificate's related file, such as {@code site.pem.ocsp}. */
     public String companion(String file, Extra extra) {
         String stem = dropsExtension ? file.replaceFirst("\\.crt$", "") : file;
         return stem + "." + extra.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Where the key of a certificate may be, in the order in which the places are tried. */
+    /** Returns the candidate paths of a certificate's key, in search order. */
     public List<String> keyPlaces(String certificate) {
         String named = keyFiles.get(certificate);
         return named == null ? KeyPlaces.of(certificate) : List.of(named);
     }
 
-    /** Where a certificate of a {@code crt-list} is. */
+    /** Resolves the path of a certificate in a {@code crt-list}. */
     public String certificate(String name) {
         return under(crtBase, name);
     }
 
-    /** Where a {@code ca-file} or {@code crl-file} of a {@code crt-list} is. */
+    /** Resolves the path of a {@code ca-file} or {@code crl-file} in a {@code crt-list}. */
     public String trustFile(String name) {
         return name.equals(SYSTEM_CA) ? name : under(caBase, name);
     }

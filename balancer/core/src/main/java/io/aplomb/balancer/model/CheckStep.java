@@ -9,22 +9,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One {@code http-check} or {@code tcp-check} rule, in order. */
+/** One {@code http-check} or {@code tcp-check} rule. */
 public sealed interface CheckStep {
 
-    /** Text shown when the step fails, null for none. */
+    /** Returns the text shown if the step fails, or null. */
     @Nullable String comment();
 
-    /**
-     * Opens a (further) connection.
-     *
-     * @param port 0 for the check's own
-     * @param computedPort gives the port, null for a fixed one
-     * @param defaults whether what the server's line says of checks holds where the rule is silent
-     * @param protocol null for the one TLS agrees on, or HTTP/1
-     * @param linger whether it is closed in order instead of reset
-     * @param viaSocks4 whether it goes through the server's {@code socks4}
-     */
+    /** Opens a connection. @param port 0 for the check's port @param computedPort an expression for the port, or null if it is fixed @param defaults whether the server line's check settings apply where the rule specifies none @param protocol null for the protocol negotiated by TLS, or else HTTP/1 @param linger whether the connection is closed cleanly rather than reset @param viaSocks4 whether to connect through the server's {@code socks4} proxy */
     record Connect(
             @Nullable String comment,
             @Nullable EndpointSpec address,
@@ -39,7 +30,7 @@ public sealed interface CheckStep {
             boolean linger,
             boolean viaSocks4)
             implements CheckStep {
-        /** To the server as its line says. */
+        /** Returns a step that connects with the settings of the server line. */
         public static Connect byDefault(boolean linger) {
             return new Connect(
                     null, null, 0, false, null, List.of(), false, null, true, null, linger, false);
@@ -50,7 +41,7 @@ public sealed interface CheckStep {
         }
     }
 
-    /** The comment of the next step, or of the next run of expectations. */
+    /** The comment for the next step, or for the next sequence of expectations. */
     record Comment(String comment) implements CheckStep {}
 
     /** Sends an HTTP request. */
@@ -70,18 +61,14 @@ public sealed interface CheckStep {
     /** A request header of a check. */
     record Field(String name, LogFormat value) {}
 
-    /** Sends bytes as they are. */
+    /** Sends literal bytes. */
     record Send(@Nullable String comment, Bytes data) implements CheckStep {}
 
-    /** Sends a computed text, or computed hexadecimal digits when {@code binary}. */
+    /** Sends a rendered format, which is decoded from hexadecimal if {@code binary} is set. */
     record SendFormat(@Nullable String comment, LogFormat data, boolean binary)
             implements CheckStep {}
 
-    /**
-     * Reads until the expectation is met or cannot be any more.
-     *
-     * @param minBytes nothing is decided before that many, 0 for none
-     */
+    /** Reads until the expectation is met or can no longer be met. @param minBytes the number of bytes to receive before evaluating, 0 for no minimum */
     record Expect(
             @Nullable String comment,
             boolean negated,
@@ -95,7 +82,7 @@ public sealed interface CheckStep {
             @Nullable SampleExpression statusCode)
             implements CheckStep {}
 
-    /** Sets a variable of the check or, with neither expression nor format, unsets it. */
+    /** Sets a check variable, or unsets it if both the expression and the format are null. */
     record SetVariable(
             @Nullable String comment,
             VariableTarget target,
@@ -103,9 +90,9 @@ public sealed interface CheckStep {
             @Nullable LogFormat format)
             implements CheckStep {}
 
-    /** What an answer is compared with. */
+    /** Test applied to the server's response. */
     sealed interface Expectation {
-        /** Status codes, given as ranges with both ends included. */
+        /** Status codes as inclusive ranges. */
         record Status(List<Range> ranges) implements Expectation {
             public Status {
                 ranges = List.copyOf(ranges);
@@ -116,43 +103,39 @@ public sealed interface CheckStep {
 
         record StatusPattern(Pattern pattern) implements Expectation {}
 
-        /** In the body for HTTP, in the stream for TCP. */
+        /** Text in the HTTP body or the TCP stream. */
         record Text(Bytes text) implements Expectation {}
 
         record TextPattern(Pattern pattern) implements Expectation {}
 
         record TextFormat(LogFormat text) implements Expectation {}
 
-        /** Raw bytes, found anywhere. */
+        /** Raw bytes at any position. */
         record Octets(Bytes octets) implements Expectation {}
 
-        /** Computed hexadecimal digits. */
+        /** Bytes given by a format that renders hexadecimal digits. */
         record OctetsFormat(LogFormat digits) implements Expectation {}
 
-        /** The answer of an LDAP server to a bind that succeeded. */
+        /** An LDAP response to a successful bind. */
         record LdapBound() implements Expectation {}
 
-        /** The hello of a stream processing agent that speaks our version. */
+        /** The hello of an SPOE agent that supports the proxy's protocol version. */
         record AgentHello() implements Expectation {}
 
-        /** A pattern over the hexadecimal form of what came. */
+        /** A pattern matched against the response in hexadecimal. */
         record OctetsPattern(Pattern pattern) implements Expectation {}
 
-        /**
-         * Whole packets of a MySQL server, the last of which is no error.
-         *
-         * @param count from the greeting on
-         */
+        /** Complete MySQL packets, of which the last is not an error. @param count the number of packets, including the greeting */
         record MySqlPackets(int count) implements Expectation {}
 
-        /** {@code hdr}/{@code fhdr}: a header whose name and, when given, value match. */
+        /** {@code hdr} or {@code fhdr}: a header whose name and, if specified, value match. */
         record Header(StringMatch name, @Nullable StringMatch value, boolean full)
                 implements Expectation {}
     }
 
     /** {@code -m METHOD} with its operand. */
     record StringMatch(Method method, LogFormat text, @Nullable Pattern pattern) {
-        /** How names or values are compared. */
+        /** Method of comparing names or values. */
         public enum Method {
             STR,
             BEG,

@@ -3,14 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a proxy compresses responses ({@code compression}, manual 4.2).
- *
- * @param algorithms those allowed, the preferred first; none when another proxy on the way names
- *     them
- * @param types how the Content-Type of what is compressed begins; none for every type
- * @param offload whether servers are kept from compressing themselves
- */
+/** Response compression settings of a proxy ({@code compression}, manual 4.2). @param algorithms the allowed algorithms in order of preference; empty if the stream's other proxy specifies them @param types the Content-Type prefixes to compress; empty for all types @param offload whether servers are prevented from compressing */
 public record Compression(List<Algorithm> algorithms, List<String> types, boolean offload) {
 
     public Compression {
@@ -18,15 +11,15 @@ public record Compression(List<Algorithm> algorithms, List<String> types, boolea
         types = List.copyOf(types);
     }
 
-    /** What a response may be made into. */
+    /** Content coding applied to a response. */
     public enum Algorithm {
-        /** As it is, but in chunks: for trying out. */
+        /** No compression, but chunked. For testing. */
         IDENTITY("identity", "identity"),
         /** RFC 1952. */
         GZIP("gzip", "gzip"),
         /** RFC 1950, which is what RFC 9110 calls deflate. */
         DEFLATE("deflate", "deflate"),
-        /** RFC 1951 without a wrapping, which some browsers took for deflate. */
+        /** RFC 1951 without the zlib wrapper, which some browsers expect as deflate. */
         RAW_DEFLATE("raw-deflate", "deflate");
 
         private final String keyword;
@@ -37,51 +30,37 @@ public record Compression(List<Algorithm> algorithms, List<String> types, boolea
             this.coding = coding;
         }
 
-        /** Its name in configurations and logs. */
+        /** Returns the name used in configurations and logs. */
         public String keyword() {
             return keyword;
         }
 
-        /** Its name in Accept-Encoding and Content-Encoding. */
+        /** Returns the name used in Accept-Encoding and Content-Encoding. */
         public String coding() {
             return coding;
         }
     }
 
-    /**
-     * What compression may cost the process.
-     *
-     * @param inputBytesPerSecond {@code maxcomprate}, beyond which new responses pass as they are;
-     *     0 for no limit
-     * @param cpuPercent {@code maxcompcpuusage}: how busy an event loop may be to compress
-     * @param level {@code tune.comp.maxlevel}: 0 for none to 9 for the smallest
-     * @param zlib null where the configuration says nothing of it
-     */
+    /** Process-wide limits on compression. @param inputBytesPerSecond {@code maxcomprate}, above which new responses are not compressed; 0 for no limit @param cpuPercent {@code maxcompcpuusage}: the highest event loop load at which to compress @param level {@code tune.comp.maxlevel}: from 0 (none) to 9 (smallest output) @param zlib null if not configured */
     public record Limits(long inputBytesPerSecond, int cpuPercent, int level, @Nullable Zlib zlib) {
 
-        /** HAProxy 2.6's own defaults. */
+        /** The defaults of HAProxy 2.6. */
         public static final Limits DEFAULT = new Limits(0, 100, 1, null);
     }
 
-    /**
-     * The memory of compressors.
-     *
-     * @param windowBits {@code tune.zlib.windowsize}
-     * @param memoryLevel {@code tune.zlib.memlevel}
-     * @param maxBytes {@code maxzlibmem}, for all of them; 0 for no limit
-     */
+    /** Memory settings of zlib compressors. @param windowBits {@code tune.zlib.windowsize} @param memoryLevel {@code tune.zlib.memlevel} @param maxBytes {@code maxzlibmem}, the total for all compressors; 0 for no limit */
     public record Zlib(int windowBits, int memoryLevel, long maxBytes) {
 
         public static final Zlib DEFAULT = new Zlib(15, 8, 0);
 
         private static final int STATE_BYTES = 6_144;
 
-        /** Whether a compressor has another size than usual. */
+        /** Returns whether the window size or memory level differs from the default. */
         public boolean isTuned() {
             return windowBits != DEFAULT.windowBits || memoryLevel != DEFAULT.memoryLevel;
         }
 
-        /** How many fit, by the formula in zlib's zconf.h; 0 for no limit. */
+        /** Returns how many compressors fit in the limit, by the formula in zlib's zconf.h, or 0 for no limit. */
         public int maxCompressors() {
             long eachBytes = (4L << windowBits) + (512L << memoryLevel) + STATE_BYTES;
             return (int) Math.min(Integer.MAX_VALUE, maxBytes / eachBytes);

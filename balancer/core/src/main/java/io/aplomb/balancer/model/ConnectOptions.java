@@ -3,15 +3,7 @@ package io.aplomb.balancer.model;
 import io.aplomb.balancer.expr.SampleExpression;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How connections to a {@link Server} are made.
- *
- * @param source null for the system's choice
- * @param fastOpen {@code tfo}
- * @param smartConnect {@code option tcp-smart-connect}
- * @param namespace the name of a network namespace, null for the process's own
- * @param socks4 the SOCKS4 proxy to go through, null for none
- */
+/** Options for connections to a {@link Server}. @param source null to let the system choose @param fastOpen {@code tfo} @param smartConnect {@code option tcp-smart-connect} @param namespace a network namespace, or null for that of the process @param socks4 the SOCKS4 proxy to connect through, or null */
 public record ConnectOptions(
         SocketOptions socket,
         @Nullable Source source,
@@ -24,7 +16,7 @@ public record ConnectOptions(
     public static final ConnectOptions NONE =
             new ConnectOptions(SocketOptions.NONE, null, false, false, null, null, false);
 
-    /** The route alone, for a check or an agent: it has to learn whether the server accepts. */
+    /** Returns only the routing options, for a health or agent check, which must find out whether the server accepts the connection. */
     public ConnectOptions forProbe(boolean viaSocks4) {
         return new ConnectOptions(
                 SocketOptions.NONE,
@@ -36,20 +28,14 @@ public record ConnectOptions(
                 viaSocks4);
     }
 
-    /**
-     * Where connections come from (manual 4.2 and 5.2 "source").
-     *
-     * @param address with the first port, or 0 for any
-     * @param lastPort the end of the range of ports
-     * @param foreign {@code usesrc}, null for none
-     */
+    /** Source address of connections (manual 4.2 and 5.2, "source"). @param address the address with the first port of the range, or port 0 for any @param lastPort the last port of the range @param foreign {@code usesrc}, or null */
     public record Source(
             EndpointSpec.Inet address,
             int lastPort,
             @Nullable String networkInterface,
             @Nullable Foreign foreign) {}
 
-    /** An address that servers see although it is not this machine's. */
+    /** Non-local source address that is presented to servers. */
     public sealed interface Foreign {
         /** {@code usesrc ADDRESS[:PORT]}. */
         record Fixed(EndpointSpec.Inet address) implements Foreign {}

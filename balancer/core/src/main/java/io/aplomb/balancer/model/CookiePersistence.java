@@ -3,13 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@code cookie} line of a backend (manual 4.2 "cookie").
- *
- * @param maxIdleMs 0 for no limit
- * @param maxLifeMs 0 for no limit
- * @param dynamicKey secret of {@code dynamic} cookies, null for none
- */
+/** The {@code cookie} line of a backend (manual 4.2 "cookie"). @param maxIdleMs 0 for no limit @param maxLifeMs 0 for no limit @param dynamicKey the secret for {@code dynamic} cookies, or null */
 public record CookiePersistence(
         String name,
         Mode mode,
@@ -31,7 +25,7 @@ public record CookiePersistence(
         attributes = List.copyOf(attributes);
     }
 
-    /** The same with cookies of servers made by that secret. */
+    /** Returns a copy with the given dynamic cookie settings. */
     public CookiePersistence withDynamic(boolean on, @Nullable String key) {
         return new CookiePersistence(
                 name,
@@ -50,15 +44,15 @@ public record CookiePersistence(
                 key);
     }
 
-    /** Who makes the cookie. */
+    /** Way in which the cookie is set. */
     public enum Mode {
-        /** The application, with values the servers are configured with; it is only read. */
+        /** The application sets it to the servers' configured values, and the proxy only reads it. */
         PASSIVE,
-        /** The proxy adds its own. */
+        /** The proxy inserts its own cookie. */
         INSERT,
-        /** The application sets it, the proxy replaces the value. */
+        /** The application sets it, and the proxy replaces the value. */
         REWRITE,
-        /** The proxy puts the server's name before the application's value. */
+        /** The proxy prefixes the application's value with the server's name. */
         PREFIX
     }
 }

@@ -3,18 +3,13 @@ package io.aplomb.balancer.model;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Where something listens or connects to, as configured (HAProxy manual 4.2 "bind", "server"). */
+/** Configured address to listen on or connect to (HAProxy manual 4.2, "bind" and "server"). */
 public sealed interface EndpointSpec {
 
-    /** The form a configuration would use; also shown in logs and statistics. */
+    /** Returns the address in configuration syntax, as also shown in logs and statistics. */
     String text();
 
-    /**
-     * An IP address and port.
-     *
-     * @param address null for any address ({@code *:80} or {@code :80})
-     * @param port 0 when none was given
-     */
+    /** An IP address and port. @param address null for the wildcard address ({@code *:80} or {@code :80}) @param port 0 if unspecified */
     record Inet(@Nullable IpAddress address, int port) implements EndpointSpec {
         @Override
         public String text() {
@@ -41,7 +36,7 @@ public sealed interface EndpointSpec {
         }
     }
 
-    /** A unix socket in the abstract name space of Linux. */
+    /** A unix socket in the Linux abstract namespace. */
     record AbstractUnix(String name) implements EndpointSpec {
         @Override
         public String text() {

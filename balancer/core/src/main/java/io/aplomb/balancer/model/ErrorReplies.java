@@ -3,11 +3,7 @@ package io.aplomb.balancer.model;
 import io.aplomb.base.Bytes;
 import java.util.Map;
 
-/**
- * What clients get for the statuses that the proxy itself answers ({@code errorfile}, {@code
- * errorloc}, {@code http-error}, {@code http-errors} sections). A status that is absent gets the
- * built-in answer.
- */
+/** Custom responses for the statuses that the proxy generates itself ({@code errorfile}, {@code errorloc}, {@code http-error} and {@code http-errors} sections). Other statuses use the built-in response. */
 public record ErrorReplies(Map<Integer, ErrorReply> byStatus) {
 
     public static final ErrorReplies NONE = new ErrorReplies(Map.of());
@@ -16,11 +12,9 @@ public record ErrorReplies(Map<Integer, ErrorReply> byStatus) {
         byStatus = Map.copyOf(byStatus);
     }
 
-    /** One replacement. */
+    /** One custom response. */
     public sealed interface ErrorReply {
-        /**
-         * {@code errorfile}: a whole HTTP message as it stands in the file; empty closes silently.
-         */
+        /** {@code errorfile}: the complete HTTP message from the file. If it is empty, the connection is closed silently. */
         record Raw(Bytes message) implements ErrorReply {}
 
         /** {@code errorloc302} and {@code errorloc303}. */

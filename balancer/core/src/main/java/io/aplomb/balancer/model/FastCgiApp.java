@@ -5,22 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An {@code fcgi-app} section: how requests are put to an application that speaks FastCGI (manual
- * 10.1.1).
- *
- * @param documentRoot where the application's machine has its scripts
- * @param index script of a path that ends with a slash, null for none
- * @param pathInfo finds the script's name in a path, and in its second group what follows it; null
- *     where all of the path is the script's name
- * @param keepsConnections whether the application is asked to leave a connection open
- * @param parameters set besides those each request has, or instead of them; of two with one name
- *     the later one counts
- * @param passedHeaders names in lower case, of request headers that are kept from applications
- *     unless a rule passes them on
- * @param errorLog where the application's standard error goes
- * @param sharing null where a connection is known to carry one request at a time
- */
+/** An {@code fcgi-app} section: settings for passing requests to a FastCGI application (manual 10.1.1). @param documentRoot the script directory on the application's host @param index the script for paths that end with a slash, or null @param pathInfo captures the script name and, in its second group, the rest of the path; null if the whole path is the script name @param keepsConnections whether the application is asked to keep connections open @param parameters additions to or overrides of the standard parameters; the last one with a given name wins @param passedHeaders lower-case names of normally withheld request headers that rules pass to the application @param errorLog the targets for the application's standard error @param sharing null if a connection is known to carry one request at a time */
 public record FastCgiApp(
         String name,
         String documentRoot,
@@ -38,20 +23,9 @@ public record FastCgiApp(
         errorLog = List.copyOf(errorLog);
     }
 
-    /**
-     * {@code set-param}.
-     *
-     * @param name in capitals, digits and underscores
-     * @param value an empty one leaves the parameter as it is
-     */
+    /** {@code set-param}. @param name upper-case letters, digits and underscores @param value an empty value leaves the parameter unchanged */
     public record Parameter(String name, LogFormat value) {}
 
-    /**
-     * How many requests a connection carries at a time.
-     *
-     * @param asks {@code option get-values}: what the application answers overrides the other two
-     * @param multiplexes {@code option mpxs-conns}
-     * @param maxRequests {@code option max-reqs}
-     */
+    /** Multiplexing of requests on one connection. @param asks {@code option get-values}: the application's reply overrides the other two settings @param multiplexes {@code option mpxs-conns} @param maxRequests {@code option max-reqs} */
     public record Sharing(boolean asks, boolean multiplexes, int maxRequests) {}
 }

@@ -10,22 +10,22 @@ public record HashType(
 
     public static final HashType DEFAULT = new HashType(Method.MAP_BASED, Function.SDBM, false, 0);
 
-    /** Whether a key goes at once to the next server when one cannot be reached. */
+    /** Returns whether a key moves directly to the next server if its server is unreachable. */
     public boolean hasNextServers() {
         return method == Method.MEMCACHED || method == Method.KETAMA;
     }
 
-    /** How a hash finds its server. */
+    /** Method of mapping a hash to a server. */
     public enum Method {
         MAP_BASED,
         CONSISTENT,
-        /** As Cache::Memcached, and nginx's {@code hash}. */
+        /** Compatible with Cache::Memcached and nginx's {@code hash}. */
         MEMCACHED,
-        /** As Cache::Memcached::Fast, and nginx's {@code hash ... consistent}. */
+        /** Compatible with Cache::Memcached::Fast and nginx's {@code hash ... consistent}. */
         KETAMA
     }
 
-    /** How a key becomes a hash. */
+    /** Hash function applied to the key. */
     public enum Function {
         SDBM,
         DJB2,

@@ -3,15 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a backend's checks do once connected: a script. Named checks ({@code option redis-check} and
- * kin) compile to one.
- *
- * @param steps empty for a bare connection
- * @param disableOn404 an answer 404 of a server that is up makes it stop: no new clients
- * @param sendState requests tell the server how it is seen ({@code X-Haproxy-Server-State})
- * @param program what a check of kind {@code PROGRAM} runs, null for the others
- */
+/** Script that a backend's health checks run. Built-in checks such as {@code option redis-check} also compile to a script. @param steps empty for a connect-only check @param disableOn404 whether a 404 response drains a server that is up, so that it gets no new clients @param sendState whether check requests report the server's state ({@code X-Haproxy-Server-State}) @param program the program of a {@code PROGRAM} check, otherwise null */
 public record HealthCheck(
         Kind kind,
         List<CheckStep> steps,
@@ -27,15 +19,10 @@ public record HealthCheck(
         steps = List.copyOf(steps);
     }
 
-    /**
-     * A program whose exit code 0 says that the server is well (manual 4.2 "external-check").
-     *
-     * @param path the program's {@code PATH}, in which it is also looked for
-     * @param listener first address the section listens on, null for none
-     */
+    /** External program that exits with 0 if the server is healthy (manual 4.2 "external-check"). @param path the program's {@code PATH}, also used to locate it @param listener the section's first listening address, or null */
     public record Program(String command, String path, @Nullable EndpointSpec listener) {}
 
-    /** Which vocabulary of check statuses the steps report in. */
+    /** Kind of check, which determines the status codes that it reports. */
     public enum Kind {
         /** Connection (and TLS handshake) only: L4OK or L6OK. */
         CONNECT,
@@ -43,7 +30,7 @@ public record HealthCheck(
         HTTP,
         /** {@code option tcp-check}. */
         TCP,
-        /** A built-in script: {@code option redis-check}, {@code ssl-hello-chk} and their kin. */
+        /** A built-in script, such as {@code option redis-check} or {@code ssl-hello-chk}. */
         PROTOCOL,
         /** {@code option external-check}. */
         PROGRAM

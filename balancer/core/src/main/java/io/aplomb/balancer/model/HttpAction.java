@@ -7,33 +7,27 @@ import io.aplomb.balancer.expr.pattern.PatternSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an {@code http-request}, {@code http-response} or {@code http-after-response} rule does. Not
- * every action is allowed in every set; the compiler of the configuration sees to it.
- */
+/** Action of an {@code http-request}, {@code http-response} or {@code http-after-response} rule. The configuration compiler checks that the action is allowed in its rule set. */
 public sealed interface HttpAction {
 
     record Allow() implements HttpAction {}
 
     record Deny(Reply reply) implements HttpAction {}
 
-    /** Holds the request for {@code timeout tarpit}, then answers. */
+    /** Holds the request for {@code timeout tarpit}, then responds. */
     record Tarpit(Reply reply) implements HttpAction {}
 
-    /** Closes without an answer. */
+    /** Closes the connection without a response. */
     record Reject() implements HttpAction {}
 
     record SilentDrop() implements HttpAction {}
 
-    /** Asks for credentials; a null realm is the proxy's name. */
+    /** Requests credentials. A null realm defaults to the proxy's name. */
     record Authenticate(@Nullable String realm) implements HttpAction {}
 
     record Return(Reply reply) implements HttpAction {}
 
-    /**
-     * @param code 301, 302, 303, 307 or 308
-     * @param cookie {@code set-cookie} or {@code clear-cookie} argument as a Set-Cookie value
-     */
+    /** Responds with a redirect. @param code 301, 302, 303, 307 or 308 @param cookie the {@code set-cookie} or {@code clear-cookie} argument as a Set-Cookie value */
     record Redirect(
             Kind kind,
             LogFormat target,
@@ -43,7 +37,7 @@ public sealed interface HttpAction {
             boolean ignoreEmpty,
             @Nullable String cookie)
             implements HttpAction {
-        /** What the target replaces. */
+        /** Part of the URL that the target replaces. */
         public enum Kind {
             LOCATION,
             PREFIX,
@@ -67,17 +61,17 @@ public sealed interface HttpAction {
         }
     }
 
-    /** {@code replace-header}: the whole value; {@code replace-value}: each comma-separated one. */
+    /** Rewrites a whole header value ({@code replace-header}) or each comma-separated element ({@code replace-value}). */
     record ReplaceHeader(String name, Pattern pattern, LogFormat replacement, boolean eachValue)
             implements HttpAction {}
 
-    /** Replaces in a part of the target. */
+    /** Rewrites a part of the request target with a regular expression. */
     record ReplaceTarget(TargetPart part, Pattern pattern, LogFormat replacement)
             implements HttpAction {}
 
     record SetTarget(TargetPart part, LogFormat value) implements HttpAction {}
 
-    /** Which part of a request's target. */
+    /** Part of a request target. */
     enum TargetPart {
         PATH,
         PATH_AND_QUERY,
@@ -89,22 +83,17 @@ public sealed interface HttpAction {
 
     record SetStatus(int status, @Nullable String reason) implements HttpAction {}
 
-    /** Exactly one of {@code value} and {@code format} is given. */
+    /** Sets a variable. Exactly one of {@code value} and {@code format} is non-null. */
     record SetVariable(
             VariableTarget target, @Nullable SampleExpression value, @Nullable LogFormat format)
             implements HttpAction {}
 
     record UnsetVariable(String name) implements HttpAction {}
 
-    /**
-     * Into a slot of the frontend.
-     *
-     * @param declares whether the rule itself has declared it ({@code len}), so that no other
-     *     frontend has it
-     */
+    /** Captures a sample into a slot of the frontend. @param declares whether the rule itself declares the slot ({@code len}), so that no other frontend has it */
     record Capture(SampleExpression value, int slot, boolean declares) implements HttpAction {}
 
-    /** 0 (emerg) .. 7 (debug), -1 for silent. */
+    /** Sets the log level: 0 (emerg) to 7 (debug), or -1 for silent. */
     record SetLogLevel(int level) implements HttpAction {}
 
     /** {@code set-nice}: -1024 (served first) to 1024. */
@@ -129,15 +118,11 @@ public sealed interface HttpAction {
     record SetTag(int counter, @Nullable SampleExpression expression, long value)
             implements HttpAction {}
 
-    /**
-     * {@code set-map}, {@code del-map}, {@code add-acl}, {@code del-acl}.
-     *
-     * @param value what the map gives for the key; null for the others
-     */
+    /** {@code set-map}, {@code del-map}, {@code add-acl} or {@code del-acl}. @param value the value for {@code set-map}, otherwise null */
     record ChangePatterns(
             Change change, PatternSet patterns, LogFormat key, @Nullable LogFormat value)
             implements HttpAction {
-        /** What happens to the key. */
+        /** Operation on the key. */
         public enum Change {
             SET,
             ADD,
@@ -155,7 +140,7 @@ public sealed interface HttpAction {
      * @param option {@code full} or {@code strict}
      */
     record NormalizeUri(Normalizer normalizer, boolean option) implements HttpAction {
-        /** What is made uniform: RFC 3986 section 6.2.2. */
+        /** Normalization to apply (RFC 3986 section 6.2.2). */
         public enum Normalizer {
             FRAGMENT_ENCODE,
             FRAGMENT_STRIP,
@@ -171,56 +156,34 @@ public sealed interface HttpAction {
     /** {@code wait-for-body time T [at-least N]}. */
     record WaitForBody(long timeMs, long atLeastBytes) implements HttpAction {}
 
-    /** Waits until the name is looked up. */
+    /** Resolves a host name and waits for the result. */
     record Resolve(NameLookup lookup) implements HttpAction {}
 
-    /**
-     * {@code pause}: holds the request up.
-     *
-     * @param expression gives the milliseconds; null for a fixed time
-     */
+    /** {@code pause}: delays the request. @param expression computes the delay in milliseconds; null for a fixed delay */
     record Pause(@Nullable SampleExpression expression, long timeMs) implements HttpAction {}
 
-    /** A field of a 103 response, which is sent at once; several in a row make one response. */
+    /** Sends a header in an immediate 103 response. Consecutive rules share one response. */
     record EarlyHint(String name, LogFormat value) implements HttpAction {}
 
-    /**
-     * {@code set-retries}.
-     *
-     * @param expression gives the number; null for a fixed one
-     */
+    /** {@code set-retries}. @param expression computes the count; null for a fixed count */
     record SetRetries(@Nullable SampleExpression expression, int retries) implements HttpAction {}
 
     record DisableLayer7Retry() implements HttpAction {}
 
-    /**
-     * {@code mirror}: another backend gets a copy of the request; its response is discarded.
-     *
-     * @param maxCopies under way to that backend at a time
-     * @param maxBodyBytes requests with a longer body are not copied
-     * @param withBody false for the head alone, whatever the length of the body
-     */
+    /** {@code mirror}: sends a copy of the request to another backend and discards its response. @param maxCopies the maximum number of copies in flight to that backend @param maxBodyBytes requests with a longer body are not copied @param withBody false to copy only the head, whatever the body length */
     record Mirror(String backend, int maxCopies, int maxBodyBytes, boolean withBody)
             implements HttpAction {}
 
-    /**
-     * {@code cache-use}: the cache of that name answers if it can, once the other rules of the set
-     * have run.
-     */
+    /** {@code cache-use}: serves the request from the named cache if possible, after the remaining rules of the set have run. */
     record CacheUse(String cache) implements HttpAction {}
 
-    /** {@code cache-store}: the cache of that name keeps the response as it is now, if it may. */
+    /** {@code cache-store}: stores the response in its current state in the named cache, if it is cacheable. */
     record CacheStore(String cache) implements HttpAction {}
 
-    /** {@code set-max-body}: a longer request body is refused with 413; 0 for no limit. */
+    /** {@code set-max-body}: rejects a longer request body with 413; 0 for no limit. */
     record SetMaxBody(long bytes) implements HttpAction {}
 
-    /**
-     * {@code set-min-rate}: a client that sends its body or takes the response slower is cut off.
-     *
-     * @param bytesPerSecond 0 for no limit
-     * @param graceMs how far it may fall behind that rate
-     */
+    /** {@code set-min-rate}: disconnects a client that sends its body or reads the response more slowly. @param bytesPerSecond 0 for no limit @param graceMs how far the client may fall behind that rate */
     record SetMinRate(int bytesPerSecond, long graceMs) implements HttpAction {}
 
     /** {@code set-priority-class} or, with {@code offset}, {@code set-priority-offset}. */
@@ -235,6 +198,6 @@ public sealed interface HttpAction {
     /** {@code use-service stub-status}: the page of nginx's {@code stub_status}. */
     record StubStatus() implements HttpAction {}
 
-    /** Accepted and without effect here (wait-for-handshake), kept for its position. */
+    /** Action that is accepted but has no effect (wait-for-handshake). It is retained for its position. */
     record NoEffect(String keyword) implements HttpAction {}
 }

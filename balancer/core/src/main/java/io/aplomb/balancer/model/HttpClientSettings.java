@@ -2,14 +2,7 @@ package io.aplomb.balancer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code httpclient.*}: how the program's own requests reach their servers (manual 3.1).
- *
- * @param caFile the authorities it trusts, null for those of the machine
- * @param verifies whether certificates of servers are verified at all
- * @param resolvers who is asked for addresses, null for the machine's resolver
- * @param prefersV4 which family is tried first, null where nothing is said
- */
+/** Settings of the proxy's internal HTTP client ({@code httpclient.*}, manual 3.1). @param caFile the trusted authorities, or null for the system's @param verifies whether server certificates are verified @param resolvers the resolvers section, or null for the system resolver @param prefersV4 whether IPv4 is tried first, or null if not configured */
 public record HttpClientSettings(
         @Nullable String caFile,
         boolean verifies,

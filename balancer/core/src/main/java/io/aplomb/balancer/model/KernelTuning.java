@@ -3,13 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Pipes, processors and event loops of the whole process.
- *
- * @param maxPipes {@code maxpipes}, 0 for a quarter of {@code maxconn}
- * @param pipeBytes {@code tune.pipesize}, 0 when left to the program
- * @param cpuMap {@code cpu-map}: the processors of each event loop, these counted from 1
- */
+/** Process-wide tuning of pipes, CPU affinity and event loops. @param maxPipes {@code maxpipes}, 0 for a quarter of {@code maxconn} @param pipeBytes {@code tune.pipesize}, 0 for automatic @param cpuMap {@code cpu-map}: the CPUs of each event loop, by one-based loop number */
 public record KernelTuning(
         int maxPipes, int pipeBytes, Map<Integer, Set<Integer>> cpuMap, LoopTuning loops) {
 

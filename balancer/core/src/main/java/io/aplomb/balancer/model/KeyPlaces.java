@@ -3,16 +3,12 @@ package io.aplomb.balancer.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the private key of a certificate is looked for when it is not in the same file. */
+/** Search paths for a certificate's private key when the certificate file does not contain it. */
 public final class KeyPlaces {
 
     private KeyPlaces() {}
 
-    /**
-     * Paths in the order in which they are tried: {@code site.crt.key} as with HAProxy, {@code
-     * site.key}, {@code privkey.pem} beside certbot's {@code fullchain.pem}, {@code
-     * /etc/ssl/private/site.key} for Debian's {@code /etc/ssl/certs/site.crt}.
-     */
+    /** Returns the candidate paths in search order: {@code site.crt.key} as in HAProxy, {@code site.key}, {@code privkey.pem} next to certbot's {@code fullchain.pem}, and {@code /etc/ssl/private/site.key} for Debian's {@code /etc/ssl/certs/site.crt}. */
     public static List<String> of(String certificate) {
         int slash = certificate.lastIndexOf('/') + 1;
         String folder = certificate.substring(0, slash);

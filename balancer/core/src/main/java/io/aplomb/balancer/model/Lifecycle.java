@@ -2,15 +2,7 @@ package io.aplomb.balancer.model;
 
 import java.util.List;
 
-/**
- * What the process starts beside itself, and how it ends softly (manual 3.1).
- *
- * @param masterWorker as {@code -W}
- * @param outlivesFailures {@code no-exit-on-failure}: a program that fails does not end the proxy
- * @param graceMs between {@code SIGUSR1} and the soft stop
- * @param closeSpreadMs over which a soft stop closes kept-alive connections, or {@link #NEVER}
- * @param maxReloads {@code mworker-max-reloads}: that a session may outlive, -1 for any number
- */
+/** Settings for child programs and graceful shutdown (manual 3.1). @param masterWorker equivalent to {@code -W} @param outlivesFailures {@code no-exit-on-failure}: the proxy keeps running if a program fails @param graceMs the delay between {@code SIGUSR1} and the soft stop @param closeSpreadMs the period over which a soft stop closes keep-alive connections, or {@link #NEVER} @param maxReloads {@code mworker-max-reloads}: how many reloads a session may survive, -1 for no limit */
 public record Lifecycle(
         boolean masterWorker,
         boolean outlivesFailures,
@@ -22,7 +14,7 @@ public record Lifecycle(
     /** {@code close-spread-time infinite}. */
     public static final long NEVER = -1;
 
-    /** When nothing is said. */
+    /** The default settings. */
     public static final Lifecycle DEFAULT = new Lifecycle(false, false, List.of(), 0, 0, -1);
 
     public Lifecycle {

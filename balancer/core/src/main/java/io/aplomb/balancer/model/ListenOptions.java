@@ -3,19 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a {@link Bind} accepts.
- *
- * @param smartAccept {@code [no] option tcp-smart-accept}, null where neither is written
- * @param exclusive {@code noreuseport}
- * @param maxAccept {@code tune.maxaccept}, 0 when left to the program
- * @param threads the event loops that serve it, counted from 1; empty for all
- * @param shards listening sockets, 0 for one for each event loop
- * @param multiQueue connections go to the loops in turn, whichever accepted them
- * @param nice the lower, the sooner its connections are served in a round of their loop
- * @param namespace the name of a network namespace, null for the process's own
- * @param netScalerMagic {@code accept-netscaler-cip}, 0 for none
- */
+/** Options for accepting connections on a {@link Bind}. @param smartAccept {@code [no] option tcp-smart-accept}, null if not configured @param exclusive {@code noreuseport} @param maxAccept {@code tune.maxaccept}, 0 for automatic @param threads the one-based numbers of the event loops that serve it; empty for all @param shards the number of listening sockets, 0 for one per event loop @param multiQueue whether connections are distributed round-robin to the loops, regardless of which one accepted them @param nice lower values are served earlier in each loop iteration @param namespace a network namespace, or null for that of the process @param netScalerMagic {@code accept-netscaler-cip}, 0 for none */
 public record ListenOptions(
         SocketOptions socket,
         @Nullable Boolean smartAccept,

@@ -2,14 +2,7 @@ package io.aplomb.balancer.model;
 
 import java.util.List;
 
-/**
- * A {@code log-forward} section: takes syslog in and sends it on (manual 3.10).
- *
- * @param binds where it listens with TCP
- * @param datagramBinds where it listens with UDP
- * @param maxConn TCP senders at a time
- * @param clientTimeoutMs how long one of them may be silent; 0 for no limit
- */
+/** A {@code log-forward} section, which receives and relays syslog messages (manual 3.10). @param binds the TCP listeners @param datagramBinds the UDP listeners @param maxConn the maximum number of concurrent TCP senders @param clientTimeoutMs the idle timeout of a TCP sender, 0 for none */
 public record LogForward(
         String name,
         List<Bind> binds,

@@ -4,15 +4,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@code ring} section: the last lines in memory, and who is sent them over TCP (manual 3.9).
- *
- * @param format header of its lines, whatever the {@code log} line that names it says
- * @param maxLength octets of a line, cut beyond
- * @param sizeBytes how much is kept; the oldest go first
- * @param sendTimeoutMs how long a receiver may take nothing; 0 for no limit
- * @param backingFile where a copy of the lines outlives the process, null for nowhere
- */
+/** A {@code ring} section: an in-memory buffer of recent log lines and the TCP servers to which they are forwarded (manual 3.9). @param format the header format, which overrides that of the {@code log} line @param maxLength the length in bytes at which lines are truncated @param sizeBytes the buffer size; the oldest lines are dropped first @param sendTimeoutMs how long a receiver may stall, 0 for no limit @param backingFile a file in which the lines persist after the process exits, or null */
 public record LogRing(
         String name,
         String description,
@@ -24,7 +16,7 @@ public record LogRing(
         List<Receiver> receivers,
         @Nullable String backingFile) {
 
-    /** There without a section, and where the {@code debug} converter writes unless told. */
+    /** The ring that exists without a section, and the default destination of the {@code debug} converter. */
     public static final LogRing BUILT_IN =
             new LogRing(
                     "buf0",
@@ -41,16 +33,7 @@ public record LogRing(
         receivers = List.copyOf(receivers);
     }
 
-    /**
-     * A syslog server.
-     *
-     * @param octetCounting whether each line has its length in front (RFC 6587 section 3.4.1)
-     *     instead of a line end
-     * @param tls null for plain TCP; else RFC 5425
-     * @param serverName for the SNI extension, null for none
-     * @param source where its connections come from, null for the system's choice
-     * @param sendProxy the PROXY header that begins them, which names no client
-     */
+    /** A syslog server. @param octetCounting whether each line is prefixed with its length (RFC 6587 section 3.4.1) instead of ending in a newline @param tls null for plain TCP, otherwise RFC 5425 @param serverName the SNI name, or null @param source the source address, or null to let the system choose @param sendProxy the PROXY header sent on each connection, which carries no client address */
     public record Receiver(
             String name,
             EndpointSpec endpoint,

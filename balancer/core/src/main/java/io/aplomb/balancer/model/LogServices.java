@@ -3,7 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a configuration does with log lines beyond sending its own: rings and forwarders. */
+/** The {@code ring} and {@code log-forward} sections of a configuration. */
 public record LogServices(List<LogRing> rings, List<LogForward> forwards) {
 
     public static final LogServices NONE = new LogServices(List.of(), List.of());
@@ -13,7 +13,7 @@ public record LogServices(List<LogRing> rings, List<LogForward> forwards) {
         forwards = List.copyOf(forwards);
     }
 
-    /** The rings with the built-in one, unless a section has its name. */
+    /** Returns the rings plus the built-in one, unless a section overrides it by name. */
     public List<LogRing> allRings() {
         return rings.stream().anyMatch(ring -> ring.name().equals(LogRing.BUILT_IN.name()))
                 ? rings

@@ -4,15 +4,7 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a proxy logs and where.
- *
- * @param targets own {@code log} lines, with {@code log global} already replaced by the global ones
- * @param format of one line per session or request
- * @param errorFormat of failed handshakes, null for HAProxy's legacy format
- * @param structuredData RFC 5424 structured data, null for none
- * @param mail who hears of servers by mail, null for nobody
- */
+/** Logging settings of a proxy. @param targets its {@code log} lines, with {@code log global} expanded to the global targets @param format the format of the line for each session or request @param errorFormat the format for failed handshakes, or null for HAProxy's legacy format @param structuredData RFC 5424 structured data, or null @param mail email alerts about servers, or null */
 public record LogSettings(
         List<LogTarget> targets,
         LogFormat format,

@@ -2,14 +2,7 @@ package io.aplomb.balancer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * One {@code log} line's destination (manual 3.1 and 4.2 "log").
- *
- * @param maxLength bytes of a line, cut beyond
- * @param facility syslog facility number 0..23
- * @param maxLevel least severe level sent, 0 (emerg) .. 7 (debug)
- * @param minLevel most severe level sent as such; more severe ones are sent with this one
- */
+/** Destination of one {@code log} line (manual 3.1 and 4.2 "log"). @param maxLength the length in bytes at which lines are truncated @param facility the syslog facility, 0..23 @param maxLevel the least severe level that is sent, 0 (emerg) to 7 (debug) @param minLevel the most severe level used; more severe messages are sent with this level */
 public record LogTarget(
         Destination destination,
         Format format,
@@ -19,19 +12,19 @@ public record LogTarget(
         int minLevel,
         @Nullable Sampling sampling) {
 
-    /** Where lines go. */
+    /** Destination of log lines. */
     public sealed interface Destination {
-        /** Datagrams to an address or a unix socket; {@code stream} opens a connection instead. */
+        /** A network or unix socket, which uses datagrams unless {@code stream} is set. */
         record Socket(EndpointSpec endpoint, boolean stream) implements Destination {}
 
         /** {@code stdout}, {@code stderr} or {@code fd@N}. */
         record Descriptor(int number) implements Destination {}
 
-        /** {@code ring@NAME}: kept in memory, and sent on from there. */
+        /** {@code ring@NAME}: an in-memory buffer, which may forward the lines. */
         record Ring(String name) implements Destination {}
     }
 
-    /** The header put before a line. */
+    /** Format of the header that precedes a line. */
     public enum Format {
         RFC3164,
         RFC5424,
@@ -41,22 +34,22 @@ public record LogTarget(
         TIMED,
         ISO,
         RAW,
-        /** Forwarded lines only: with the header they came with. */
+        /** Keeps the original header. Only for forwarded lines. */
         AS_RECEIVED
     }
 
-    /** The same with another header. */
+    /** Returns a copy with a different header format. */
     public LogTarget as(Format other) {
         return new LogTarget(destination, other, maxLength, facility, maxLevel, minLevel, sampling);
     }
 
-    /** {@code sample RANGES:SIZE}: which lines of each {@code size} are sent, 1-based. */
+    /** {@code sample RANGES:SIZE}: the one-based positions that are sent out of every {@code size} lines. */
     public record Sampling(java.util.List<Range> ranges, int size) {
         public Sampling {
             ranges = java.util.List.copyOf(ranges);
         }
 
-        /** Both ends included. */
+        /** An inclusive range. */
         public record Range(int first, int last) {}
     }
 }

@@ -1,17 +1,6 @@
 package io.aplomb.balancer.model;
 
-/**
- * How event loops wait, and in which order they work (manual 3.2).
- *
- * @param maxPollEvents {@code tune.maxpollevents}, 0 for no limit
- * @param batchEvents after so many events what they wrote is sent: {@code tune.runqueue-depth}, 0
- *     for once a round
- * @param lowLatency {@code tune.sched.low-latency}: bulk transfers run last
- * @param prioritized whether any line says {@code nice} or {@code set-nice}
- * @param poolLowPercent {@code tune.pool-low-fd-ratio}
- * @param poolHighPercent {@code tune.pool-high-fd-ratio}
- * @param poolShared {@code tune.idle-pool.shared}
- */
+/** Polling and scheduling settings of event loops (manual 3.2). @param maxPollEvents {@code tune.maxpollevents}, 0 for no limit @param batchEvents {@code tune.runqueue-depth}: the number of events after which output is flushed, 0 for once per iteration @param lowLatency {@code tune.sched.low-latency}: bulk transfers run last @param prioritized whether the configuration uses {@code nice} or {@code set-nice} @param poolLowPercent {@code tune.pool-low-fd-ratio} @param poolHighPercent {@code tune.pool-high-fd-ratio} @param poolShared {@code tune.idle-pool.shared} */
 public record LoopTuning(
         boolean busyPolling,
         int maxPollEvents,
@@ -28,7 +17,7 @@ public record LoopTuning(
     /** {@code profiling.tasks}. */
     public enum Profiling {
         OFF,
-        /** While the rounds of a loop are slow. */
+        /** Enabled while a loop's iterations are slow. */
         AUTO,
         ON
     }

@@ -2,14 +2,7 @@ package io.aplomb.balancer.model;
 
 import java.util.List;
 
-/**
- * Who is told by mail when servers change (manual 4.2 "email-alert", 3.6 "mailers").
- *
- * @param mailers each is given every message
- * @param timeoutMs for one message to one mailer, its connection included
- * @param level syslog severity, 0 to 7: what is graver or as grave is mailed
- * @param hostName this machine as it presents itself to mailers
- */
+/** Email alerts about server state changes (manual 4.2 "email-alert", 3.6 "mailers"). @param mailers the SMTP servers, each of which receives every message @param timeoutMs the time allowed to deliver one message to one mailer, including connecting @param level the least severe syslog level that is mailed, 0 to 7 @param hostName the host name presented to mailers */
 public record MailAlerts(
         List<Mailer> mailers,
         long timeoutMs,

@@ -4,18 +4,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@code peers} section (manual 3.5): machines that keep stick tables together.
- *
- * @param localPeer the name of this machine: {@code localpeer}, {@code -L}, or the host's name
- * @param bind where the others come in; null if the section does not name this machine or is
- *     disabled, and then there are no peers either
- * @param peers all machines, this one included
- * @param tables its own, named {@code SECTION/TABLE}
- * @param log where its connections and their faults are logged
- * @param updatesAtOnce {@code tune.peers.max-updates-at-once}: entries read under one lock of a
- *     table, and sent in one write
- */
+/** A {@code peers} section (manual 3.5): hosts that replicate stick tables. @param localPeer this host's name, from {@code localpeer}, {@code -L} or the host name @param bind the listener for other peers; null if the section is disabled or does not name this host, in which case there are no peers either @param peers all peers, including this host @param tables the section's own tables, named {@code SECTION/TABLE} @param log the targets for connection events and errors @param updatesAtOnce {@code tune.peers.max-updates-at-once}: entries read per table lock and sent per write */
 public record PeersSection(
         String name,
         String localPeer,
@@ -25,7 +14,7 @@ public record PeersSection(
         List<LogTarget> log,
         int updatesAtOnce) {
 
-    /** As in HAProxy. */
+    /** HAProxy's default. */
     public static final int DEFAULT_UPDATES_AT_ONCE = 200;
 
     public PeersSection {
@@ -34,11 +23,7 @@ public record PeersSection(
         log = List.copyOf(log);
     }
 
-    /**
-     * One {@code peer NAME ADDRESS:PORT} or {@code server NAME ADDRESS:PORT} line.
-     *
-     * @param tls how it is spoken to, null for without TLS
-     */
+    /** One {@code peer NAME ADDRESS:PORT} or {@code server NAME ADDRESS:PORT} line. @param tls the TLS settings, or null for plain TCP */
     public record Peer(
             String name, EndpointSpec endpoint, @Nullable TlsClient tls, SourcePosition position) {}
 }

@@ -2,15 +2,7 @@ package io.aplomb.balancer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the process asks of the kernel for itself (manual 3.1).
- *
- * @param descriptors {@code ulimit-n}, 0 for as many as the system allows
- * @param descriptorCeiling {@code fd-hard-limit}, 0 for none
- * @param strict {@code [no] strict-limits}, null where neither is written
- * @param dumpable {@code set-dumpable}
- * @param allowsSetuid {@code insecure-setuid-wanted}
- */
+/** Resource limits and flags that the process requests from the kernel (manual 3.1). @param descriptors {@code ulimit-n}, 0 for the system maximum @param descriptorCeiling {@code fd-hard-limit}, 0 for none @param strict {@code [no] strict-limits}, null if not configured @param dumpable {@code set-dumpable} @param allowsSetuid {@code insecure-setuid-wanted} */
 public record ProcessLimits(
         int descriptors,
         int descriptorCeiling,
@@ -19,29 +11,25 @@ public record ProcessLimits(
         boolean allowsSetuid) {
     public static final ProcessLimits NONE = new ProcessLimits(0, 0, null, false, false);
 
-    /** For the Java machine, event loops, listeners and checks. */
+    /** Descriptors reserved for the JVM, event loops, listeners and checks. */
     private static final int RESERVED_DESCRIPTORS = 200;
 
-    /** One to the client, one to the server. */
+    /** One descriptor for the client and one for the server. */
     private static final int PER_CONNECTION = 2;
 
-    /** Whether the configuration bounds the descriptors. */
+    /** Returns whether the configuration limits file descriptors. */
     public boolean isBounded() {
         return descriptors > 0 || descriptorCeiling > 0;
     }
 
-    /**
-     * The limit of descriptors to ask for.
-     *
-     * @param systemLimit the hard limit that the process has
-     */
+    /** Returns the file descriptor limit to request. @param systemLimit the current hard limit of the process */
     public long wanted(long systemLimit, int maxConn) {
         long needed = RESERVED_DESCRIPTORS + (long) PER_CONNECTION * maxConn;
         long asked = descriptors > 0 ? descriptors : Math.max(systemLimit, needed);
         return descriptorCeiling > 0 ? Math.min(asked, descriptorCeiling) : asked;
     }
 
-    /** The connections that so many descriptors are enough for. */
+    /** Returns the number of connections that a descriptor limit supports. */
     public static int connectionsWithin(long limit) {
         return Math.clamp((limit - RESERVED_DESCRIPTORS) / PER_CONNECTION, 1, Integer.MAX_VALUE);
     }

@@ -4,14 +4,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@code frontend}, {@code backend} or {@code listen} section with its defaults resolved.
- *
- * @param id unique positive number, shown as {@code iid}
- * @param idForced whether the configuration chose the id
- * @param frontend present for frontend and listen
- * @param backend present for backend and listen
- */
+/** A {@code frontend}, {@code backend} or {@code listen} section with its defaults resolved. @param id a unique positive number, shown as {@code iid} @param idForced whether the ID is set explicitly @param frontend present for frontend and listen @param backend present for backend and listen */
 public record Proxy(
         int id,
         boolean idForced,
@@ -31,27 +24,21 @@ public record Proxy(
         @Nullable FrontendPart frontend,
         @Nullable BackendPart backend) {
 
-    /** Which section keyword made it. */
+    /** Section keyword that declared the proxy. */
     public enum Kind {
         FRONTEND,
         BACKEND,
         LISTEN
     }
 
-    /** What the proxy understands of the bytes it carries. */
+    /** Protocol layer at which the proxy operates. */
     public enum Mode {
         TCP,
         HTTP,
         HEALTH
     }
 
-    /**
-     * What only a proxy with bind lines has.
-     *
-     * @param maxConn concurrent connections, 0 for the process's own limit
-     * @param rateLimitSessions sessions a second, 0 for no limit
-     * @param backlog asked of the kernel, 0 for the default
-     */
+    /** Settings of the frontend side of a proxy. @param maxConn concurrent connections, 0 for the process limit @param rateLimitSessions sessions per second, 0 for no limit @param backlog the listen backlog, 0 for the default */
     public record FrontendPart(
             List<Bind> binds,
             int maxConn,

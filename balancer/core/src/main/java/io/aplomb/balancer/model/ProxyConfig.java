@@ -5,21 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A whole checked configuration: what a reload swaps in at once.
- *
- * @param proxies frontends, backends and listens in file order
- * @param peers {@code peers} sections by name
- * @param userLists user lists by name
- * @param caches {@code cache} sections in file order
- * @param logs rings and forwarders of log lines
- * @param resolvers {@code resolvers} sections in file order
- * @param environment variables the configuration ended with ({@code setenv} included), for {@code
- *     env()} fetches
- * @param patterns those of its ACLs and maps, which rules and the runtime socket may change
- * @param acmeCertificates those that authorities are asked for
- * @param parser reads what is added while it runs
- */
+/** Complete, validated configuration, which a reload replaces atomically. @param proxies the frontend, backend and listen sections in file order @param peers {@code peers} sections by name @param userLists user lists by name @param caches {@code cache} sections in file order @param logs log rings and forwarders @param resolvers {@code resolvers} sections in file order @param environment the variables after parsing, including {@code setenv}, for {@code env()} fetches @param patterns the patterns of ACLs and maps, which rules and the runtime API may modify @param acmeCertificates the certificates to obtain through ACME @param parser the parser for runtime additions */
 public record ProxyConfig(
         GlobalSettings global,
         List<Proxy> proxies,
@@ -44,14 +30,14 @@ public record ProxyConfig(
         acmeCertificates = List.copyOf(acmeCertificates);
     }
 
-    /** The proxy of that name which can receive traffic from a frontend. */
+    /** Returns the backend or listen section with this name. */
     public Optional<Proxy> backend(String name) {
         return proxies.stream()
                 .filter(proxy -> proxy.backend() != null && proxy.name().equals(name))
                 .findFirst();
     }
 
-    /** The proxy of that name which has bind lines. */
+    /** Returns the frontend or listen section with this name. */
     public Optional<Proxy> frontend(String name) {
         return proxies.stream()
                 .filter(proxy -> proxy.frontend() != null && proxy.name().equals(name))

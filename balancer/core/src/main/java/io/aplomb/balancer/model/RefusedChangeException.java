@@ -1,6 +1,6 @@
 package io.aplomb.balancer.model;
 
-/** A change at run time that cannot be made; nothing has changed. The message is for who asked. */
+/** Signals a rejected runtime change, which has had no effect. The message is returned to the requester. */
 public final class RefusedChangeException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ public final class RefusedChangeException extends Exception {
         super(reason, cause);
     }
 
-    /** Why, with a line end wherever HAProxy's answer has one. */
+    /** Returns the message, with a newline wherever HAProxy's reply has one. */
     public String reason() {
         return String.valueOf(getMessage());
     }

@@ -5,21 +5,17 @@ import io.aplomb.base.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An answer the proxy makes itself ({@code http-request return|deny ...}).
- *
- * @param contentType null when there is no body
- */
+/** Response that the proxy generates itself ({@code http-request return|deny ...}). @param contentType null if there is no body */
 public record Reply(int status, @Nullable String contentType, Body body, List<Field> fields) {
 
     public Reply {
         fields = List.copyOf(fields);
     }
 
-    /** A header and how its value is computed. */
+    /** A header with a computed value. */
     public record Field(String name, LogFormat value) {}
 
-    /** What follows the head. */
+    /** Source of the response body. */
     public sealed interface Body {
         /** No payload. */
         record Empty() implements Body {}
@@ -33,7 +29,7 @@ public record Reply(int status, @Nullable String contentType, Body body, List<Fi
         /** {@code errorfile}: head and payload from the file. */
         record RawMessage(Bytes message) implements Body {}
 
-        /** The proxy's own error answer of that status, {@code errorfile}s included. */
+        /** The proxy's error response for the status, including any {@code errorfile}. */
         record DefaultErrors() implements Body {}
     }
 }

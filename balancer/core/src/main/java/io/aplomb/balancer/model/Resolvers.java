@@ -3,14 +3,7 @@ package io.aplomb.balancer.model;
 import io.aplomb.base.net.IpAddress;
 import java.util.List;
 
-/**
- * A {@code resolvers} section: name servers that are asked while the program runs (manual 5.3.2).
- *
- * @param tries how often a question is sent that nobody answers
- * @param resolveMs time from one look at a name to the next
- * @param retryMs how long an answer is waited for
- * @param payloadOctets the longest answer over UDP
- */
+/** A {@code resolvers} section: name servers for run-time resolution (manual 5.3.2). @param tries how many times an unanswered query is sent @param resolveMs the interval between resolutions of a name @param retryMs the time to wait for a response @param payloadOctets the maximum size of a UDP response */
 public record Resolvers(
         String name,
         List<NameServer> nameServers,
@@ -24,16 +17,10 @@ public record Resolvers(
         nameServers = List.copyOf(nameServers);
     }
 
-    /** One {@code nameserver} line, or one of {@code /etc/resolv.conf}. */
+    /** One {@code nameserver} line of the section or of {@code /etc/resolv.conf}. */
     public record NameServer(String name, IpAddress address, int port, boolean overTcp) {}
 
-    /**
-     * How long the last good answer outlives what is heard after it: a record that is missing, or
-     * an error.
-     *
-     * @param validMs how long rules that look names up use a good answer again; as with HAProxy,
-     *     {@code timeout resolve} says when the name of a server is looked up again
-     */
+    /** Periods for which the last valid response is retained after a record disappears or an error occurs. @param validMs how long {@code do-resolve} rules reuse a valid response; as in HAProxy, server names are refreshed according to {@code timeout resolve} instead */
     public record Hold(
             long validMs,
             long obsoleteMs,

@@ -1,9 +1,6 @@
 package io.aplomb.balancer.model;
 
-/**
- * What {@code retry-on} may name (manual 4.2 "retry-on"). Status conditions are {@code
- * RESPONSE_nnn}.
- */
+/** Condition of {@code retry-on} (manual 4.2 "retry-on"). Status conditions are named {@code RESPONSE_nnn}. */
 public enum RetryCondition {
     /**
      * The connection or its TLS handshake failed, or it closed before the request could be sent.
@@ -11,11 +8,11 @@ public enum RetryCondition {
     CONN_FAILURE,
     /** The connection closed before any response byte. */
     EMPTY_RESPONSE,
-    /** What came is not an HTTP response. */
+    /** The data received is not an HTTP response. */
     JUNK_RESPONSE,
-    /** The server did not answer within {@code timeout server}. */
+    /** The server did not respond within {@code timeout server}. */
     RESPONSE_TIMEOUT,
-    /** Early data refused. */
+    /** The server rejected early data. */
     ZERO_RTT_REJECTED,
     RESPONSE_401,
     RESPONSE_403,

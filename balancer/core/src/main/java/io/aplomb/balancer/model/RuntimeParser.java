@@ -4,50 +4,30 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads what is added to a running configuration, in its language and with its {@code global} and
- * {@code defaults} sections. Any thread that may wait for a file.
- */
+/** Parser for additions to a running configuration, using its syntax and its {@code global} and {@code defaults} sections. Thread-safe, but may block on file I/O. */
 public interface RuntimeParser {
 
-    /**
-     * The server of {@code add server}: disabled unless it says otherwise, and without {@code
-     * default-server}.
-     *
-     * @param words name, address, parameters
-     * @param id its number unless it asks for one
-     */
+    /** Parses the server of {@code add server}. It is disabled by default and does not inherit {@code default-server}. @param words the name, address and parameters @param id the ID to use unless the parameters set one */
     Server server(String backend, List<String> words, int id) throws RefusedChangeException;
 
-    /**
-     * The servers in a new text of a backend's {@code servers-file}.
-     *
-     * @param ids gives a name its number unless the line asks for one
-     */
+    /** Parses new contents of a backend's {@code servers-file}. @param ids supplies the ID for a name unless the line sets one */
     List<ServersFile.Entry> servers(String backend, String text, ToIntFunction<String> ids)
             throws RefusedChangeException;
 
-    /**
-     * A backend without servers.
-     *
-     * @param defaults the name of the section it inherits from
-     * @param mode null for that section's
-     */
+    /** Creates a backend without servers. @param defaults the name of the section from which it inherits @param mode null to inherit the mode */
     Proxy backend(String name, String defaults, Proxy.@Nullable Mode mode, int id)
             throws RefusedChangeException;
 
-    /** Whether an expression of the configuration names a server, as {@code srv_is_up} does. */
+    /** Returns whether an expression in the configuration, such as {@code srv_is_up}, refers to the server. */
     boolean isReferenced(String backend, String server);
 
-    /** The assignment of {@code set var}, from an expression or else a log format. */
+    /** Parses the assignment of {@code set var}, from an expression or a log format. */
     HttpAction.SetVariable variable(String name, String value, boolean format)
             throws RefusedChangeException;
 
-    /**
-     * What {@code set server ssl on} speaks: null unless {@code default-server} says {@code ssl}.
-     */
+    /** Returns the TLS settings for {@code set server ssl on}, or null unless {@code default-server} specifies {@code ssl}. */
     @Nullable TlsClient standbyTls(String backend, String server);
 
-    /** What a file that the configuration names holds now. */
+    /** Returns the current contents of a file named in the configuration. */
     String text(String path) throws RefusedChangeException;
 }

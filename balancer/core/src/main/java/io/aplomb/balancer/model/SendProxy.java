@@ -4,12 +4,7 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The PROXY protocol header that opens a connection to a server (manual 5.2).
- *
- * @param details what version 2 tells besides addresses
- * @param fields further ones of version 2
- */
+/** PROXY protocol header sent at the start of a server connection (manual 5.2). @param details the information that version 2 carries besides addresses @param fields additional version 2 TLVs */
 public record SendProxy(Version version, Set<Detail> details, List<Field> fields) {
 
     public static final SendProxy NONE = new SendProxy(Version.NONE, Set.of(), List.of());
@@ -19,14 +14,14 @@ public record SendProxy(Version version, Set<Detail> details, List<Field> fields
         fields = List.copyOf(fields);
     }
 
-    /** Which header is sent. */
+    /** Version of the header. */
     public enum Version {
         NONE,
         V1,
         V2
     }
 
-    /** What {@code proxy-v2-options} names; each {@code CERT} and {@code SSL} one needs SSL too. */
+    /** Option of {@code proxy-v2-options}. The {@code CERT} and {@code SSL} variants also require SSL. */
     public enum Detail {
         SSL,
         CERT_CN,

@@ -4,27 +4,7 @@ import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@code server} line with {@code default-server} applied (manual 5.2).
- *
- * @param id unique positive number in the backend, shown as {@code sid}
- * @param idForced whether the configuration chose the id
- * @param portOffset added to the client's destination port when the address has no fixed port
- * @param weight 0..256
- * @param maxConn concurrent requests, 0 for no limit
- * @param minConn see {@code fullconn}, 0 for none
- * @param maxQueue waiting requests, 0 for no limit
- * @param saysNoTls {@code no-ssl}, which state files tell from a line that is silent on TLS
- * @param protocol {@code proto}: how it is asked where TLS does not agree on something else
- * @param naming how its name becomes an address, null for one with an address and no {@code
- *     resolvers}
- * @param staysOutOfTables {@code non-stick}: no stick table remembers it
- * @param poolName idle connections serve only requests for which this is the same; null for the
- *     name sent in TLS
- * @param webSocket {@code ws}: what WebSockets are carried by, null for the same as other requests
- * @param poolMaxConn idle connections kept, -1 for no limit
- * @param poolLowConn idle connections kept beyond the need; with fewer, none changes its loop
- */
+/** A {@code server} line with {@code default-server} applied (manual 5.2). @param id a positive number, unique within the backend, shown as {@code sid} @param idForced whether the ID is set explicitly @param portOffset added to the client's destination port if the address has no fixed port @param weight 0..256 @param maxConn concurrent requests, 0 for no limit @param minConn see {@code fullconn}, 0 for none @param maxQueue queued requests, 0 for no limit @param saysNoTls explicit {@code no-ssl}, which state files distinguish from no TLS setting @param protocol {@code proto}: the protocol to use unless TLS negotiates another @param naming the DNS resolution settings; null for a server with an address and no {@code resolvers} @param staysOutOfTables {@code non-stick}: never stored in a stick table @param poolName the key that a request must match to reuse an idle connection; null for the SNI name @param webSocket {@code ws}: the protocol for WebSockets, or null for that of other requests @param poolMaxConn the maximum number of idle connections, -1 for no limit @param poolLowConn the number of spare idle connections to keep; below it, none moves to another event loop */
 public record Server(
         int id,
         boolean idForced,
@@ -59,15 +39,15 @@ public record Server(
         @Nullable SampleExpression poolName,
         @Nullable Protocol webSocket) {
 
-    /** The name of {@link #isNobody}; it is HAProxy's word in log lines. */
+    /** Name of the placeholder server (see {@link #isNobody}), which HAProxy logs when there is no server. */
     public static final String NOBODY = "<NOSRV>";
 
-    /** Whether it is where {@code dispatch} leads: to persistence and statistics no server. */
+    /** Returns whether this is the placeholder for the {@code dispatch} target, which persistence and statistics ignore. */
     public boolean isNobody() {
         return name.equals(NOBODY);
     }
 
-    /** The settings of TLS for its traffic, else those for its checks alone. */
+    /** Returns the TLS settings for traffic or, if there are none, those for health checks. */
     public @Nullable TlsClient anyTls() {
         return tls == null ? check.tls() : tls;
     }
@@ -80,14 +60,14 @@ public record Server(
         return protocol == Protocol.FAST_CGI;
     }
 
-    /** How requests are put to a server. */
+    /** Protocol for requests to a server. */
     public enum Protocol {
         HTTP_1,
         HTTP_2,
         FAST_CGI
     }
 
-    /** What a server's places on the ring of consistent hashing are made of. */
+    /** Source of a server's positions on the consistent hashing ring. */
     public enum HashKey {
         ID,
         ADDRESS,

@@ -4,24 +4,7 @@ import io.aplomb.balancer.model.Server.Protocol;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The check settings of one server (manual 5.2).
- *
- * @param address where checks go; null for the server's own
- * @param port 0 for the port of {@code address}, or the server's own
- * @param interMs between checks when up
- * @param fastInterMs while changing state, 0 for interMs
- * @param downInterMs when down, 0 for interMs
- * @param rise successes needed to be up again
- * @param fall failures needed to be down
- * @param overTls the check speaks TLS: {@code check-ssl}, or implied by {@code ssl} when neither
- *     address nor port differ
- * @param tls how checks speak TLS where the traffic does not; else null
- * @param protocol {@code check-proto}, or {@code proto}; null for the one TLS agrees on, or HTTP/1
- * @param alpn {@code check-alpn}
- * @param errorLimit observed errors before {@code onError} acts
- * @param failureLimit null where live requests put no server to rest
- */
+/** Health check settings of one server (manual 5.2). @param address the address to check; null for the server's own @param port 0 for the port of {@code address}, or else the server's own @param interMs the check interval while the server is up @param fastInterMs the interval during a state transition, 0 for interMs @param downInterMs the interval while the server is down, 0 for interMs @param rise the successes needed to mark it up @param fall the failures needed to mark it down @param overTls whether the check uses TLS: {@code check-ssl}, or implied by {@code ssl} if neither address nor port differs @param tls the TLS settings if only checks use TLS, otherwise null @param protocol {@code check-proto} or {@code proto}; null for the protocol negotiated by TLS, or else HTTP/1 @param alpn {@code check-alpn} @param errorLimit the number of observed errors that triggers {@code onError} @param failureLimit null if failed requests never suspend the server */
 public record ServerCheck(
         boolean enabled,
         @Nullable EndpointSpec address,
@@ -49,34 +32,29 @@ public record ServerCheck(
         alpn = List.copyOf(alpn);
     }
 
-    /** {@code init-state}: how a server stands before its first check, and after maintenance. */
+    /** {@code init-state}: a server's state before its first check and after maintenance. */
     public enum Start {
-        /** Up, and down after {@code fall} failures. */
+        /** Up until {@code fall} checks fail. */
         FULLY_UP,
-        /** Up, and down with the first failure. */
+        /** Up until the first check fails. */
         UP,
-        /** Down, and up with the first success. */
+        /** Down until the first check succeeds. */
         DOWN,
-        /** Down, and up after {@code rise} successes. */
+        /** Down until {@code rise} checks succeed. */
         FULLY_DOWN
     }
 
-    /**
-     * {@code max-fails} and {@code fail-timeout}, nginx's way to notice a server that is down.
-     *
-     * @param failures of live requests after which it gets no more
-     * @param restMs for how long, until it is tried again
-     */
+    /** {@code max-fails} and {@code fail-timeout}: nginx's passive health check. @param failures the number of failed requests after which the server is suspended @param restMs how long it is suspended before it is tried again */
     public record FailureLimit(int failures, long restMs) {}
 
-    /** Which live traffic counts as a check. */
+    /** Layer at which live traffic is observed as a health check. */
     public enum Observe {
         NONE,
         LAYER4,
         LAYER7
     }
 
-    /** What {@code errorLimit} observed errors do. */
+    /** Action taken after {@code errorLimit} observed errors. */
     public enum OnError {
         FASTINTER,
         FAIL_CHECK,

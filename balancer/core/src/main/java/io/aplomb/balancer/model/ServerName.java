@@ -5,19 +5,7 @@ import io.aplomb.base.net.IpNetwork;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How the name of a server becomes an address (manual 5.3).
- *
- * @param name a host, or with an underscore in front a service with SRV records (RFC 2782); empty
- *     for a server that has none yet
- * @param first where its address comes from at the start, in this order; a server for which nobody
- *     knows one cannot be started
- * @param resolvers who is asked while it runs, null for nobody
- * @param prefersV4 {@code resolve-prefer}
- * @param networks {@code resolve-net}: preferred to other addresses of the same family
- * @param sharesAddresses {@code resolve-opts allow-dup-ip}: others of the backend may have the same
- * @param keepsWeight {@code resolve-opts ignore-weight}
- */
+/** DNS resolution settings of a server (manual 5.3). @param name a host name or, with a leading underscore, a service with SRV records (RFC 2782); empty if the server has no name yet @param first the sources of the initial address, in order; the server cannot start if none yields one @param resolvers the resolvers used at run time, or null @param prefersV4 {@code resolve-prefer} @param networks {@code resolve-net}: preferred over other addresses of the same family @param sharesAddresses {@code resolve-opts allow-dup-ip}: other servers of the backend may have the same address @param keepsWeight {@code resolve-opts ignore-weight} */
 public record ServerName(
         String name,
         List<First> first,
@@ -32,29 +20,29 @@ public record ServerName(
         networks = List.copyOf(networks);
     }
 
-    /** Whether its records say ports and weights too. */
+    /** Returns whether the name is a service, whose SRV records also provide ports and weights. */
     public boolean isService() {
         return isService(name);
     }
 
-    /** Whether a name is that of a service. */
+    /** Returns whether a name is an SRV service name. */
     public static boolean isService(String name) {
         return name.startsWith("_");
     }
 
-    /** One way to a first address ({@code init-addr}). */
+    /** One source of the initial address ({@code init-addr}). */
     public sealed interface First {
 
         /** The address in the state file: {@code last}. */
         record Last() implements First {}
 
-        /** The system's own resolver: {@code libc}. */
+        /** The system resolver: {@code libc}. */
         record OfSystem() implements First {}
 
-        /** An address given in the configuration. */
+        /** A literal address in the configuration. */
         record Given(IpAddress address) implements First {}
 
-        /** None: the server waits in maintenance until its name resolves. */
+        /** {@code none}: the server stays in maintenance until its name resolves. */
         record Later() implements First {}
     }
 }

@@ -2,16 +2,12 @@ package io.aplomb.balancer.model;
 
 import java.util.Map;
 
-/**
- * {@code servers-file}: servers of a backend that follow a file while the program runs.
- *
- * @param lines by the server's name, as they were when the configuration was read
- */
+/** {@code servers-file}: a file that is watched at run time for a backend's servers. @param lines the lines by server name, as of configuration loading */
 public record ServersFile(String path, Map<String, String> lines) {
     public ServersFile {
         lines = Map.copyOf(lines);
     }
 
-    /** A line of the file, and what it means. */
+    /** A line of the file and the server parsed from it. */
     public record Entry(String line, Server server) {}
 }

@@ -3,17 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is asked of the kernel for each connection of one side, clients' or servers', gathered from
- * the line, its section and {@code global}. A 0 leaves the choice to the system.
- *
- * @param keepAlive {@code option tcpka}, null for no probes
- * @param noLinger {@code option nolinger}: a close is a reset
- * @param userTimeoutMs {@code tcp-ut}: how long sent data may stay unacknowledged
- * @param receiveBufferBytes {@code tune.rcvbuf.*}
- * @param sendBufferBytes {@code tune.sndbuf.*}
- * @param splice {@code option splice-*}; empty with {@code nosplice}
- */
+/** Socket options for the client or server connections, merged from the line, its section and {@code global}. Zero selects the system default. @param keepAlive {@code option tcpka}, null for no probes @param noLinger {@code option nolinger}: close with a reset @param userTimeoutMs {@code tcp-ut}: how long sent data may stay unacknowledged @param receiveBufferBytes {@code tune.rcvbuf.*} @param sendBufferBytes {@code tune.sndbuf.*} @param splice {@code option splice-*}; empty with {@code nosplice} */
 public record SocketOptions(
         @Nullable KeepAlive keepAlive,
         boolean noLinger,
@@ -28,14 +18,14 @@ public record SocketOptions(
         splice = Set.copyOf(splice);
     }
 
-    /** Probes of a silent peer (tcp(7)): how many, after how long, how far apart. */
+    /** TCP keepalive probes (tcp(7)): their count, the idle time before the first, and their interval. */
     public record KeepAlive(int count, int idleS, int intervalS) {}
 
-    /** Which bytes go from socket to socket inside the kernel. */
+    /** Direction in which data is spliced between sockets in the kernel. */
     public enum Splice {
         REQUEST,
         RESPONSE,
-        /** Either direction, while it carries bulk. */
+        /** Either direction, during bulk transfers. */
         AUTO
     }
 }

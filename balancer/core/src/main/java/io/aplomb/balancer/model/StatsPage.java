@@ -4,16 +4,7 @@ import io.aplomb.balancer.expr.acl.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@code stats} lines of a proxy.
- *
- * @param uri prefix, {@code /haproxy?stats} by default
- * @param refreshSeconds 0 for none
- * @param users {@code stats auth} pairs; empty: open to all
- * @param scopes proxies shown; empty: all; {@code .} is the proxy itself
- * @param adminWhen one of them must hold (null condition: always) for admin actions
- * @param access {@code stats http-request} rules, in order
- */
+/** The {@code stats} lines of a proxy. @param uri the URI prefix, {@code /haproxy?stats} by default @param refreshSeconds 0 for none @param users the {@code stats auth} pairs; empty for no authentication @param scopes the proxies shown, or empty for all; {@code .} is the proxy itself @param adminWhen admin actions are allowed if one of these holds; a null condition always holds @param access the {@code stats http-request} rules, in order */
 public record StatsPage(
         boolean enabled,
         String uri,
@@ -29,7 +20,7 @@ public record StatsPage(
         List<AdminRule> adminWhen,
         List<Rule<HttpAction>> access) {
 
-    /** No statistics page here. */
+    /** A disabled statistics page. */
     public static final StatsPage NONE =
             new StatsPage(
                     false,

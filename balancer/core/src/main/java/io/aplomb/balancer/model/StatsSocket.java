@@ -2,30 +2,25 @@ package io.aplomb.balancer.model;
 
 import io.aplomb.base.net.IpAddress;
 
-/**
- * A {@code stats socket} line: where the runtime commands are read.
- *
- * @param bind how it listens; without TLS and PROXY protocol
- * @param exposesListeners {@code expose-fd listeners}: callers may have the listening sockets
- */
+/** A {@code stats socket} line: a listener for the runtime API. @param bind the listener, without TLS or PROXY protocol @param exposesListeners {@code expose-fd listeners}: clients may retrieve the listening sockets */
 public record StatsSocket(
         Bind bind, Level level, boolean exposesListeners, SeverityOutput severityOutput) {
 
-    /** How answers tell their syslog severity. */
+    /** Format of the syslog severity in replies. */
     public enum SeverityOutput {
         NONE,
         NUMBER,
         STRING
     }
 
-    /** What a caller of the socket may do, least first (HAProxy manual 9.3 of management.txt). */
+    /** Privilege level of the socket's clients, in ascending order (HAProxy management.txt, section 9.3). */
     public enum Level {
         USER,
         OPERATOR,
         ADMIN
     }
 
-    /** Where it listens, with its family in front: {@code unix@/run/admin.sock}. */
+    /** Returns the listening address with its family prefix, such as {@code unix@/run/admin.sock}. */
     public String address() {
         EndpointSpec endpoint = bind.endpoint();
         return switch (endpoint) {

@@ -4,11 +4,11 @@ import io.aplomb.balancer.expr.SampleExpression;
 import io.aplomb.balancer.expr.acl.Condition;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code stick} line; {@code on} is given as a match and a store-request of the same key. */
+/** A {@code stick} line. {@code stick on} becomes a match rule and a store-request rule with the same key. */
 public record StickRule(
         Kind kind, SampleExpression key, String table, @Nullable Condition condition) {
 
-    /** When the rule acts and what it does. */
+    /** Operation of the rule. */
     public enum Kind {
         MATCH,
         STORE_REQUEST,

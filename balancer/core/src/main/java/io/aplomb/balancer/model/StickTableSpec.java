@@ -4,15 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@code stick-table} line.
- *
- * @param keyLength bytes of a string or binary key
- * @param size entries
- * @param expireMs 0: never
- * @param peers name of the peers section, null for none
- * @param serversByAddress {@code srvkey addr}
- */
+/** A {@code stick-table} line. @param keyLength the size in bytes of a string or binary key @param size the maximum number of entries @param expireMs 0 for no expiry @param peers the name of the peers section, or null @param serversByAddress {@code srvkey addr} */
 public record StickTableSpec(
         String name,
         KeyType keyType,
@@ -28,7 +20,7 @@ public record StickTableSpec(
         stores = List.copyOf(stores);
     }
 
-    /** The same table, which also remembers a server by number and by name. */
+    /** Returns a copy that also stores a server's ID and name. */
     public StickTableSpec rememberingServers() {
         List<Store> all = new ArrayList<>(stores);
         for (String type : List.of("server_id", "server_key")) {
@@ -40,7 +32,7 @@ public record StickTableSpec(
                 name, keyType, keyLength, size, expireMs, noPurge, peers, all, serversByAddress);
     }
 
-    /** What the table is looked up by. */
+    /** Type of the table's keys. */
     public enum KeyType {
         IP,
         IPV6,
@@ -49,11 +41,6 @@ public record StickTableSpec(
         BINARY
     }
 
-    /**
-     * A {@code store} item, named as in the manual ({@code conn_rate}).
-     *
-     * @param periodMs of a rate, 0 for counters
-     * @param elements of an array type ({@code gpc(N)}), 1 otherwise
-     */
+    /** A {@code store} item, named as in the manual ({@code conn_rate}). @param periodMs the period of a rate, 0 for counters @param elements the size of an array type ({@code gpc(N)}), otherwise 1 */
     public record Store(String type, long periodMs, int elements) {}
 }

@@ -5,14 +5,14 @@ import io.aplomb.balancer.expr.facts.VariableTarget;
 import io.aplomb.balancer.expr.log.LogFormat;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@code tcp-request} or {@code tcp-response} rule does. */
+/** Action of a {@code tcp-request} or {@code tcp-response} rule. */
 public sealed interface TcpAction {
 
     record Accept() implements TcpAction {}
 
     record Reject() implements TcpAction {}
 
-    /** Closes without the peer learning of it. */
+    /** Closes the connection without notifying the peer. */
     record SilentDrop() implements TcpAction {}
 
     /** {@code tcp-response content close}. */
@@ -24,10 +24,10 @@ public sealed interface TcpAction {
     /** Expects a PROXY protocol header from this client. */
     record ExpectProxy() implements TcpAction {}
 
-    /** Expects the header of NetScaler's Client IP insertion from this client. */
+    /** Expects a NetScaler Client IP insertion header from this client. */
     record ExpectNetScaler() implements TcpAction {}
 
-    /** Into a slot that it has declared in its own section. */
+    /** Captures a sample into a slot that the rule declares in its own section. */
     record Capture(SampleExpression value, int slot) implements TcpAction {}
 
     record SetVariable(
@@ -54,7 +54,7 @@ public sealed interface TcpAction {
 
     record SetSourcePort(SampleExpression port) implements TcpAction {}
 
-    /** 0 (emerg) .. 7 (debug), -1 for silent. */
+    /** Sets the log level: 0 (emerg) to 7 (debug), or -1 for silent. */
     record SetLogLevel(int level) implements TcpAction {}
 
     /** {@code set-nice}: -1024 (served first) to 1024. */
@@ -67,13 +67,9 @@ public sealed interface TcpAction {
 
     record MarkPackets(PacketMark mark) implements TcpAction {}
 
-    /** Waits until the name is looked up. */
+    /** Resolves a host name and waits for the result. */
     record Resolve(NameLookup lookup) implements TcpAction {}
 
-    /**
-     * {@code set-retries}.
-     *
-     * @param expression gives the number; null for a fixed one
-     */
+    /** {@code set-retries}. @param expression computes the count; null for a fixed count */
     record SetRetries(@Nullable SampleExpression expression, int retries) implements TcpAction {}
 }

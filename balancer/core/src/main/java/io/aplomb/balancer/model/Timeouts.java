@@ -1,18 +1,6 @@
 package io.aplomb.balancer.model;
 
-/**
- * Every {@code timeout} of a proxy, in milliseconds; 0 is "not set", which HAProxy takes as no
- * limit except where a comment says which other one then counts.
- *
- * @param httpRequestMs for the whole request head; 0: client
- * @param httpKeepAliveMs between two requests; 0: httpRequest, then client
- * @param queueMs waiting for a free slot; 0: connect
- * @param checkMs reading a check's answer after its connection; 0: inter
- * @param tunnelMs both ways after an upgrade or in TCP mode; 0: client and server
- * @param clientFinMs half-closed client side; 0: client
- * @param serverFinMs half-closed server side; 0: server
- * @param tarpitMs 0: connect
- */
+/** All {@code timeout} settings of a proxy, in milliseconds. Zero means not set, which means no limit unless a fallback is listed below. @param httpRequestMs for the complete request head; falls back to client @param httpKeepAliveMs between two requests; falls back to httpRequest, then client @param queueMs waiting for a free slot; falls back to connect @param checkMs reading a check's response after connecting; falls back to inter @param tunnelMs both directions after an upgrade or in TCP mode; falls back to client and server @param clientFinMs half-closed client side; falls back to client @param serverFinMs half-closed server side; falls back to server @param tarpitMs falls back to connect */
 public record Timeouts(
         long clientMs,
         long connectMs,

@@ -4,13 +4,7 @@ import io.aplomb.balancer.expr.SampleExpression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code server ... ssl} settings.
- *
- * @param verify whether the server's certificate must be signed by {@code caFile}
- * @param verifyHost name the certificate must carry when no SNI is sent
- * @param maxDepth {@code verify-depth}: most certificates between the server's own and the root
- */
+/** {@code server ... ssl} settings. @param verify whether the server's certificate must be signed by {@code caFile} @param verifyHost the name that the certificate must match if no SNI is sent @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates */
 public record TlsClient(
         boolean verify,
         @Nullable String caFile,
@@ -34,13 +28,13 @@ public record TlsClient(
         npn = List.copyOf(npn);
     }
 
-    /** What may be agreed on. */
+    /** Returns the parameters that may be negotiated. */
     public TlsServer.Negotiation negotiation() {
         return new TlsServer.Negotiation(
                 ciphers, cipherSuites, curves, minVersion, maxVersion, alpn, npn);
     }
 
-    /** The same with one protocol left to agree on, if any was offered. */
+    /** Returns a copy whose non-empty ALPN and NPN lists contain only this protocol. */
     public TlsClient offering(Server.Protocol protocol) {
         List<String> only = List.of(protocol == Server.Protocol.HTTP_2 ? "h2" : "http/1.1");
         return new TlsClient(

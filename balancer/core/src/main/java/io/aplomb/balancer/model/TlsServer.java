@@ -3,13 +3,7 @@ package io.aplomb.balancer.model;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code bind ... ssl} settings. Paths are resolved against {@code crt-base} and {@code ca-base}.
- *
- * @param sources in the order of the line; the first certificate is the default one
- * @param ticketKeys the file of {@code tls-ticket-keys}, null for keys that the process makes
- * @param signer with {@code generate-certificates}, else null
- */
+/** {@code bind ... ssl} settings. Paths are resolved against {@code crt-base} and {@code ca-base}. @param sources in the order written; the first certificate is the default @param ticketKeys the {@code tls-ticket-keys} file, or null to generate keys @param signer the CA for {@code generate-certificates}, or null */
 public record TlsServer(
         List<Source> sources,
         ClientVerification clients,
@@ -24,7 +18,7 @@ public record TlsServer(
         sources = List.copyOf(sources);
     }
 
-    /** The same listener for a line of a {@code crt-list} that has options of its own. */
+    /** Returns a copy with the options of a {@code crt-list} line. */
     public TlsServer with(ClientVerification otherClients, Negotiation otherNegotiation) {
         return new TlsServer(
                 sources,
@@ -37,24 +31,17 @@ public record TlsServer(
                 signer);
     }
 
-    /** What {@code crt} names, a file or a directory, or else a {@code crt-list}. */
+    /** A file or directory named by {@code crt}, or a {@code crt-list}. */
     public record Source(String path, boolean isList) {}
 
-    /** Whether a client must show a certificate. */
+    /** Requirement for a client certificate. */
     public enum Verify {
         NONE,
         OPTIONAL,
         REQUIRED
     }
 
-    /**
-     * What is asked of clients' certificates.
-     *
-     * @param caVerifyFile authorities that are trusted too, but not named to clients
-     * @param ignoredAbove {@code ca-ignore-err}: OpenSSL's numbers, or {@link #ALL_ERRORS}
-     * @param ignoredAtLeaf {@code crt-ignore-err}, likewise
-     * @param maxDepth {@code verify-depth}: most certificates between a client's own and the root
-     */
+    /** Verification of client certificates. @param caVerifyFile additional trusted authorities, which are not advertised to clients @param ignoredAbove {@code ca-ignore-err}: OpenSSL error codes, or {@link #ALL_ERRORS} @param ignoredAtLeaf {@code crt-ignore-err}, in the same form @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates */
     public record ClientVerification(
             Verify verify,
             @Nullable String caFile,
@@ -65,13 +52,13 @@ public record TlsServer(
             List<Integer> ignoredAtLeaf,
             int maxDepth) {
 
-        /** Stands for {@code all}. */
+        /** Represents {@code all}. */
         public static final int ALL_ERRORS = -1;
 
-        /** Without {@code verify-depth}. */
+        /** The depth if {@code verify-depth} is not set. */
         public static final int ANY_DEPTH = Integer.MAX_VALUE;
 
-        /** No certificate is asked for. */
+        /** No client certificate is requested. */
         public static final ClientVerification NONE =
                 new ClientVerification(
                         Verify.NONE, null, null, null, false, List.of(), List.of(), ANY_DEPTH);
@@ -81,16 +68,14 @@ public record TlsServer(
             ignoredAtLeaf = List.copyOf(ignoredAtLeaf);
         }
 
-        /**
-         * Whether the handshake goes on after an error; depth 0 is the client's own certificate.
-         */
+        /** Returns whether the handshake continues despite an error. Depth 0 is the client's own certificate. */
         public boolean ignores(int error, int depth) {
             List<Integer> ignored = depth == 0 ? ignoredAtLeaf : ignoredAbove;
             return ignored.contains(error) || ignored.contains(ALL_ERRORS);
         }
     }
 
-    /** What may be agreed on, in OpenSSL's words; null for the default. */
+    /** Negotiable TLS parameters in OpenSSL syntax. Null selects the default. */
     public record Negotiation(
             @Nullable String ciphers,
             @Nullable String cipherSuites,

@@ -3,5 +3,5 @@ package io.aplomb.balancer.model;
 import io.aplomb.balancer.expr.log.LogFormat;
 import org.jspecify.annotations.Nullable;
 
-/** {@code unique-id-format} and, when given, the {@code unique-id-header} that carries it. */
+/** {@code unique-id-format} and the optional {@code unique-id-header} that carries the ID. */
 public record UniqueId(LogFormat format, @Nullable String header) {}

@@ -1,11 +1,4 @@
-/**
- * What a proxy configuration means: frontends, backends, servers, rules; immutable and free of the
- * language it was written in.
- *
- * <p>Durations are milliseconds in {@code ...Ms} components, where 0 means "no limit" as in
- * HAProxy; sizes are bytes. A component is {@code @Nullable} when the configuration may leave it
- * out and no default value would say the same.
- */
+/** Immutable model of a proxy configuration (frontends, backends, servers and rules), independent of the source language. <p>Components named {@code ...Ms} are durations in milliseconds, where 0 means "no limit" as in HAProxy. Sizes are in bytes. A component is {@code @Nullable} if the configuration may omit it and no default value is equivalent. */
 @NullMarked
 package io.aplomb.balancer.model;
 

@@ -3,13 +3,9 @@ package io.aplomb.balancer.nginx;
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import java.util.List;
 
-/** The files a configuration names, and those that its {@code include} lines match. */
+/** File access for an nginx configuration, including the globs of {@code include}. */
 public interface NginxFiles extends FileResolver {
 
-    /**
-     * The files whose path matches, sorted; none when nothing does.
-     *
-     * @param pattern a path with {@code * ? [...]}, as glob(7) reads it
-     */
+    /** Returns the matching paths, sorted. @param pattern a glob(7) pattern with {@code * ? [...]} */
     List<String> matching(String pattern);
 }

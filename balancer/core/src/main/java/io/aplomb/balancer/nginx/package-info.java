@@ -1,4 +1,4 @@
-/** nginx's configuration language, as far as it balances load. */
+/** The load balancing subset of nginx's configuration language. */
 @NullMarked
 package io.aplomb.balancer.nginx;
 

@@ -8,7 +8,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cast matrix between the types of samples. */
+/** Tests the cast matrix between sample types. */
 final class CastTest {
 
     private static final List<Value> VALUES =

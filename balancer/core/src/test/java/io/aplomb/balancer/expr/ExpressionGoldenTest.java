@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Expressions give what the same expressions gave in HAProxy, on the same request. */
+/** Compares expression results with those that HAProxy produced for the same request. */
 final class ExpressionGoldenTest {
 
     private static final SourcePosition START = new SourcePosition("test", 1, 1);
@@ -57,7 +57,7 @@ final class ExpressionGoldenTest {
         assertThat(out.all().stream().map(Diagnostic::message)).containsExactly(golden.get(1));
     }
 
-    /** Text as a header carries it: control characters encoded. */
+    /** Returns the text as it appears in a header, with control characters encoded. */
     private static String encoded(@Nullable Value value) {
         if (value == null) {
             return "!none!";

@@ -6,11 +6,11 @@ import io.aplomb.balancer.expr.facts.TlsFacts;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A connection on the loopback. */
+/** Fake loopback connection. */
 public record FakeConnection(int sourcePort, int destinationPort, @Nullable TlsFacts tls)
         implements ConnectionFacts {
 
-    /** One without TLS. */
+    /** Creates a connection without TLS. */
     public FakeConnection(int sourcePort, int destinationPort) {
         this(sourcePort, destinationPort, null);
     }

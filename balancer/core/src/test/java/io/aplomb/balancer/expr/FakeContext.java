@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A stream made of plain fields, filled by each test with what it is about. */
+/** Fake stream context whose public fields each test sets as needed. */
 public final class FakeContext implements SampleContext {
 
     public @Nullable HttpHead request;
@@ -52,7 +52,7 @@ public final class FakeContext implements SampleContext {
     public final List<@Nullable String> responseCaptures = new ArrayList<>();
     private final Map<VariableName, Value> variables = new HashMap<>();
 
-    /** A context with a request: start line, then fields, {@code name: value}. */
+    /** Creates a context with a request. Each header has the form {@code name: value}. */
     public static FakeContext request(String method, String target, String... fields) {
         FakeContext context = new FakeContext();
         HttpHead head = new HttpHead();
@@ -368,7 +368,7 @@ public final class FakeContext implements SampleContext {
         }
     }
 
-    /** A server on the loopback. */
+    /** Fake server on the loopback address. */
     public record FakeServer(String name, int port) implements ServerFacts {
         @Override
         public int id() {

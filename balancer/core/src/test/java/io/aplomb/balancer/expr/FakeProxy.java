@@ -3,7 +3,7 @@ package io.aplomb.balancer.expr;
 import io.aplomb.balancer.expr.facts.ProxyFacts;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy with a name, two usable servers and figures that tell which is which. */
+/** Fake proxy with two usable servers and a distinct value for each metric. */
 public record FakeProxy(String name, int id, boolean isHttp) implements ProxyFacts {
 
     @Override

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A stick table which stores gpc0, conn_cur and bytes_in_cnt. */
+/** Fake stick table that stores gpc0, conn_cur and bytes_in_cnt. */
 public final class FakeTable implements TableView {
 
     private final Map<Value, Entry> entries = new HashMap<>();

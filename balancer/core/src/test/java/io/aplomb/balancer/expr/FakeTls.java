@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS 1.3 with the given certificates. */
+/** Fake TLS 1.3 session with the given certificates. */
 public record FakeTls(
         @Nullable String serverName,
         @Nullable X509Certificate localCertificate,

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fetches of TLS, payload, counters and proxies: manual sections 7.3.2 to 7.3.5. */
+/** Tests the TLS, payload, counter and proxy fetches (manual sections 7.3.2 to 7.3.5). */
 final class FetchTest {
 
     private static final String RDP = "\3\0\0+&\340\0\0\0\0\0Cookie: msts=36402.15629.0000\r\n";

@@ -6,12 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Cases observed on HAProxy 2.6.12, one a line, columns divided by tabs. */
+/** Loader for test cases observed on HAProxy 2.6.12, one per line with tab-separated columns. */
 public final class Golden {
 
     private Golden() {}
 
-    /** The cases of a file, comments and empty lines left out. */
+    /** Returns the cases in a file, without comments and empty lines. */
     public static List<List<String>> cases(String file) {
         return lines(file).stream()
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
@@ -19,7 +19,7 @@ public final class Golden {
                 .toList();
     }
 
-    /** The lines of a file, one char an octet. */
+    /** Returns the lines of a file, with one char per byte. */
     public static List<String> lines(String file) {
         try (InputStream in =
                 Golden.class.getResourceAsStream("/io/aplomb/balancer/expr/" + file)) {

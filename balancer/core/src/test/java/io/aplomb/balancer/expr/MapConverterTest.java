@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Maps of manual section 7.3.1. */
+/** Tests the map converters (manual section 7.3.1). */
 final class MapConverterTest {
 
     private static final Map<String, List<String>> FILES =

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whatever the text, parsing ends with an expression or a diagnostic, and evaluation does not
- * throw.
- */
+/** Tests that parsing any text yields an expression or a diagnostic, and that evaluation never throws. */
 final class ParserRobustnessTest {
 
     private static final int ROUNDS = 20_000;

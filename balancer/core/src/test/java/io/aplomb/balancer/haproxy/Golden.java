@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The files of the golden corpora, and where the repository is. */
+/** Access to the golden test files of the HAProxy parser. */
 public final class Golden {
 
     private static final Path RESOURCES = Path.of("src/test/resources/io/aplomb/balancer/haproxy");
 
     private Golden() {}
 
-    /** The lines of a resource beside this class, comments left out, octets as characters. */
+    /** Returns the lines of a resource next to this class, without comments and with one char per byte. */
     public static List<String> lines(String name) {
         try (InputStream in = Golden.class.getResourceAsStream(name)) {
             byte[] bytes = Objects.requireNonNull(in, name).readAllBytes();
@@ -30,7 +30,7 @@ public final class Golden {
         }
     }
 
-    /** The configurations of the corpus, sorted. */
+    /** Returns the configurations of the corpus, sorted. */
     public static List<Path> configurations() throws IOException {
         try (Stream<Path> files = Files.list(RESOURCES.resolve("golden"))) {
             return files.filter(file -> file.toString().endsWith(".cfg")).sorted().toList();

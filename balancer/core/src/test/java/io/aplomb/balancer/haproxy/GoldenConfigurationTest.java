@@ -20,10 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Small configurations and all that is said about them, word for word. After a wanted change run
- * with the environment variable {@code APLOMB_GOLDEN_RECORD=true} and read the difference.
- */
+/** Compares the diagnostics of small configurations with golden files. After an intended change, run with the environment variable {@code APLOMB_GOLDEN_RECORD=true} and review the diff. */
 final class GoldenConfigurationTest {
 
     static Stream<Path> configurations() throws IOException {

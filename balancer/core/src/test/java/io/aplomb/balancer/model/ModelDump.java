@@ -13,10 +13,7 @@ import io.aplomb.testkit.RecordDump;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A model as indented lines, one component each, in the order of the records. Components that are
- * absent, empty, false or 0 are left out, so that a line tells what a configuration asked for.
- */
+/** Renders a model as indented lines, one per record component. It omits components that are null, empty, false or 0, so that the output shows what a configuration sets. */
 public final class ModelDump {
 
     private ModelDump() {}
@@ -25,7 +22,7 @@ public final class ModelDump {
         return RecordDump.of(model, ModelDump::simpleText, ModelDump::isNothing);
     }
 
-    /** Values whose text says all; null for the others. */
+    /** Returns the one-line text of a simple value, or null for other values. */
     private static @Nullable String simpleText(Object value) {
         return switch (value) {
             case LogFormat format -> "`" + format.source() + "`";
@@ -35,7 +32,7 @@ public final class ModelDump {
             case EndpointSpec endpoint -> endpoint.text();
             case IpAddress address -> address.toString();
             case IpNetwork network -> network.toString();
-            case Bytes bytes -> bytes.length() + " octets";
+            case Bytes bytes -> bytes.length() + " bytes";
             case Pattern pattern -> "/" + pattern.pattern() + "/";
             case PatternSet patterns -> patterns.file();
             default -> null;
@@ -52,7 +49,7 @@ public final class ModelDump {
             case SourcePosition _ -> true;
             case Lifecycle lifecycle -> lifecycle.equals(Lifecycle.DEFAULT);
             case RuntimeParser _ -> true;
-            case PatternSets _ -> true; // what runs changes them
+            case PatternSets _ -> true; // mutable at run time
             default -> false;
         };
     }

@@ -4,7 +4,7 @@ import io.aplomb.base.Bytes;
 import java.util.List;
 import java.util.Map;
 
-/** Files given as texts. A pattern matches all whose path begins as it does before its asterisk. */
+/** In-memory files for tests. A pattern matches every path that starts with its text before the asterisk. */
 public record MemoryFiles(Map<String, String> texts) implements NginxFiles {
 
     public MemoryFiles {

@@ -13,14 +13,10 @@ import io.aplomb.base.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * Fuzz target for the whole reader: whatever the octets, it ends, throws nothing, and every
- * position has a line. The committed inputs run with every build; to search for new ones set the
- * environment variable {@code JAZZER_FUZZ=1} and run this class alone.
- */
+/** Fuzz target for the nginx loader: for any input, it must terminate, throw nothing, and report only positions that have a line. The committed inputs run in every build. To search for new ones, set the environment variable {@code JAZZER_FUZZ=1} and run this class alone. */
 class NginxFuzzTest {
 
-    /** Every path leads to the same octets: includes include themselves. */
+    /** Resolver that returns the same bytes for every path, so that includes are recursive. */
     private record OneFile(Bytes octets) implements NginxFiles {
         @Override
         public Kind kind(String path) {

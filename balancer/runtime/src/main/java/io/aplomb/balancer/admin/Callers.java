@@ -5,22 +5,14 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Those connected to the runtime sockets, who are sessions too ({@code show sess}). Any thread. */
+/** Registry of the clients connected to the runtime sockets, which {@code show sess} lists as sessions. Thread-safe. */
 final class Callers {
 
     private static final long MS_PER_S = 1_000;
 
     private final Map<Long, Caller> byNumber = new ConcurrentHashMap<>();
 
-    /**
-     * A connection to one.
-     *
-     * @param number as every session has
-     * @param protocol tcpv4, tcpv6 or unix_stream
-     * @param source address and port, or {@code unix:} and the number of the socket
-     * @param sinceMs monotonic
-     * @param cut closes the connection, from any thread
-     */
+    /** One client connection. @param number the session number @param protocol tcpv4, tcpv6 or unix_stream @param source address and port, or {@code unix:} followed by the socket number @param sinceMs connection time on the monotonic clock @param cut closes the connection; callable from any thread */
     record Caller(long number, String protocol, String source, long sinceMs, Runnable cut) {}
 
     void came(Caller caller) {
@@ -31,7 +23,7 @@ final class Callers {
         byNumber.remove(caller.number());
     }
 
-    /** Ends one; false when there is none of that number. */
+    /** Closes the connection with the given session number. Returns false if there is none. */
     boolean cut(long number) {
         Caller caller = byNumber.get(number);
         if (caller != null) {
@@ -40,7 +32,7 @@ final class Callers {
         return caller != null;
     }
 
-    /** Their lines in {@code show sess}, in the order they came. */
+    /** Returns the {@code show sess} lines of all clients in connection order. */
     String lines(long nowMs) {
         StringBuilder out = new StringBuilder();
         byNumber.values().stream()
@@ -49,7 +41,7 @@ final class Callers {
         return out.toString();
     }
 
-    /** The line of one, "" when there is none of that number. */
+    /** Returns the {@code show sess} line of one client, or an empty string if there is none with that number. */
     String line(long number, long nowMs) {
         Caller caller = byNumber.get(number);
         return caller == null ? "" : line(caller, nowMs);

@@ -13,7 +13,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Commands about the health check and the agent check of one server. */
+/** Runtime API commands for the health check and the agent check of a server. */
 final class CheckCommands {
 
     private static final int MAX_PORT = 65_535;
@@ -60,7 +60,7 @@ final class CheckCommands {
         return "";
     }
 
-    /** {@code set server BACKEND/SERVER what VALUES}. */
+    /** Runs {@code set server BACKEND/SERVER SETTING VALUES}. */
     String set(String what, ServerRuntime server, List<String> values) {
         try {
             return switch (what) {
@@ -101,7 +101,7 @@ final class CheckCommands {
         return "";
     }
 
-    /** {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}. */
+    /** Handles {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}. */
     private static String move(String what, ServerRuntime server, List<String> values)
             throws RefusedChangeException {
         boolean agent = what.startsWith("agent");
@@ -126,7 +126,7 @@ final class CheckCommands {
         return "";
     }
 
-    /** {@code ADDRESS [port PORT]}. */
+    /** Returns the target changed by the arguments {@code ADDRESS [port PORT]}. */
     private static CheckTarget moved(CheckTarget former, List<String> values)
             throws RefusedChangeException {
         IpAddress ip = resolved(values.getFirst());
@@ -137,7 +137,7 @@ final class CheckCommands {
         return word(values, 1).equals("port") ? moved.withPort(port(word(values, 2))) : moved;
     }
 
-    /** An address, or one of a name; blocks while it is looked up. */
+    /** Parses an address or resolves a host name, blocking during the lookup. Returns null if the name is unknown. */
     private static @Nullable IpAddress resolved(String text) {
         IpAddress ip = IpAddress.parse(text);
         if (ip != null) {

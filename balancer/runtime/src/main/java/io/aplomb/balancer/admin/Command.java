@@ -3,7 +3,7 @@ package io.aplomb.balancer.admin;
 import java.util.Arrays;
 import java.util.List;
 
-/** The commands there are: their words, and the line {@code help} says about each. */
+/** The runtime API commands, each with its keywords and its {@code help} line. */
 enum Command {
     ABORT_SSL_CA(
             "abort ssl ca-file", "abort ssl ca-file <cafile>", "abort a transaction for a CA file"),
@@ -306,12 +306,12 @@ enum Command {
         return line.size() >= words.size() && line.subList(0, words.size()).equals(words);
     }
 
-    /** Whether it takes {@code expert-mode on}. */
+    /** Returns whether the command requires {@code expert-mode on}. */
     boolean isForExperts() {
         return this == HTTP_CLIENT || words.getFirst().equals("debug");
     }
 
-    /** Whether {@code help} shows it whatever was asked. */
+    /** Returns whether {@code help} lists the command regardless of its argument. */
     boolean isAlwaysShown() {
         return compareTo(HELP) >= 0;
     }
@@ -321,7 +321,7 @@ enum Command {
         return "  " + usage + padding + ": " + description + "\n";
     }
 
-    /** Whether it takes or shows patterns, keys of tables or values of variables. */
+    /** Returns whether the command accepts or prints patterns, table keys or variable values. */
     boolean isAboutSamples() {
         return List.of("acl", "map", "table", "var").contains(words().getLast());
     }

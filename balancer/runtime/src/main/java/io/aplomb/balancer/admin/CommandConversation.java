@@ -26,27 +26,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One connection to a {@code stats socket}: a line in, its answer out, one after the other. Without
- * a prompt it ends after the lines that came with the first, as HAProxy's does.
- *
- * <p>On its event loop; the commands, which may wait for loops, run on a thread of their own, and
- * nothing is read meanwhile.
- */
+/** Handler for one connection to a {@code stats socket}, which runs command lines one at a time. As in HAProxy, outside prompt mode the connection closes after the lines that arrived together with the first. <p>Confined to its event loop. Commands may wait for event loops, so each runs on its own thread; reading is suspended meanwhile. */
 final class CommandConversation extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommandConversation.class);
 
-    /** Lines that wait. When a caller ends its side, all that the kernel holds comes at once. */
+    /** Limit on buffered input. When a client shuts down its output, everything in the kernel buffer arrives at once. */
     private static final int MAX_INPUT_BYTES = 16 << 20;
 
-    /** No command's name is longer; what follows may be a key. */
+    /** Number of tokens logged for a failed command. No command name is longer, and the arguments may contain a key. */
     private static final int LOGGED_WORDS = 3;
 
-    /** What is written in one go, so that a slow reader is told from one that reads nothing. */
+    /** Size of each write. Writing in slices distinguishes a slow reader from a stalled one. */
     private static final int SLICE_BYTES = 65_536;
 
-    /** How soon who only listens is seen to have said something. */
+    /** Interval at which event streaming checks whether the client has sent input. */
     private static final long LOOK_UP_MS = 250;
 
     private final RuntimeCommands commands;
@@ -59,20 +53,16 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
     private boolean busy;
     private boolean inputEnded;
 
-    /** Lines of the command being read that were answered with the prompt for more. */
+    /** Number of lines of the current command that have been answered with a continuation prompt. */
     private long promptedLines;
 
-    /** Whether anything came since a command began to tell what happens. */
+    /** Whether input has arrived since event streaming started. */
     private volatile boolean told;
 
     private @Nullable Silence silence;
     private @Nullable Caller caller;
 
-    /**
-     * @param commands knows who is connected
-     * @param socket its number, as callers' addresses name it
-     * @param left called once when the conversation is over
-     */
+    /** Creates the handler. @param commands holds the registry of connected clients @param socket the socket number, as shown in client addresses @param left called once when the connection has closed */
     CommandConversation(
             RuntimeCommands commands,
             Respondent respondent,
@@ -88,7 +78,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
         this.left = left;
     }
 
-    /** Nobody said anything for too long. */
+    /** Deadline that closes an idle connection. */
     private static final class Silence extends Deadline {
         private final ChannelHandlerContext ctx;
 
@@ -178,7 +168,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Who has asked for prompts gets a plus sign for each line of a command that goes on. */
+    /** In prompt mode, sends a plus sign for each line of a multi-line command. */
     private void promptForPayload(ChannelHandlerContext ctx, @Nullable String whole, int maxBytes) {
         if (!session.prompting()) {
             return;
@@ -201,7 +191,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
         promptedLines = whole == null ? lines : 0;
     }
 
-    /** The next line; at the end of the input also one without a line end. */
+    /** Removes and returns the next line, or null if it is incomplete. At the end of input, no line terminator is required. */
     private @Nullable String takeLine() {
         int length = input.bytesBefore((byte) '\n');
         if (length >= 0) {
@@ -220,7 +210,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
         return rest;
     }
 
-    /** The line and its payload, which an empty line or the end of the input ends. */
+    /** Removes and returns a line with its payload, which ends at an empty line or at the end of input. */
     private @Nullable String takePayload() {
         int found = ByteBufUtil.indexOf(Unpooled.wrappedBuffer(new byte[] {'\n', '\n'}), input);
         int end = found < 0 ? -1 : found - input.readerIndex();
@@ -253,7 +243,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
                                 });
     }
 
-    /** The last thing on this connection; who may not have them gets no word, as from HAProxy. */
+    /** Transfers the listening sockets and closes the connection. As in HAProxy, an unauthorized client gets no response. */
     private void passListeners(ChannelHandlerContext ctx) {
         try {
             if (respondent.passesListeners(session)
@@ -296,7 +286,8 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
 
     private void answered(ChannelHandlerContext ctx, String answer) {
         if (!ctx.channel().isActive()) {
-            return; // gone while the command ran, and with it what we keep
+            // The client disconnected while the command ran, and the input buffer is released.
+            return;
         }
         Rings.Reader following = session.following();
         if (following != null) {
@@ -315,7 +306,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
         return input.forEachByte(octet -> Character.isWhitespace(octet)) >= 0;
     }
 
-    /** Tells what comes into a ring until the caller says anything or goes. */
+    /** Streams new ring events until the client sends input or disconnects. */
     private void follow(ChannelHandlerContext ctx, String first, Rings.Reader following) {
         session.followNoMore();
         told = false;
@@ -364,7 +355,8 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
                                 }
                             });
         } else if (more) {
-            // Not sooner: answers to a caller who never reads would pile up without bound.
+            // Resume reading only after the write; otherwise responses to a client that never
+            // reads would accumulate without bound.
             var _ =
                     written.addListener(
                             done -> {

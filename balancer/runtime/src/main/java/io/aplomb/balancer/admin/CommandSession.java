@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What one connection to the runtime socket has set for itself. For its thread. */
+/** Per-connection settings of a runtime socket client. Not thread-safe. */
 public final class CommandSession {
 
     private static final long MS_PER_S = 1_000;
@@ -21,15 +21,13 @@ public final class CommandSession {
     private final Set<Command> modes = EnumSet.noneOf(Command.class);
     private Rings.@Nullable Reader following;
 
-    /**
-     * @param timeoutMs how long the connection may be silent
-     */
+    /** Creates a session. @param timeoutMs the idle timeout of the connection */
     public CommandSession(Level level, long timeoutMs) {
         this.level = level;
         this.timeoutMs = timeoutMs;
     }
 
-    /** With what the line of its socket says. */
+    /** Creates a session with the settings of the given socket. */
     CommandSession(StatsSocket socket, long timeoutMs) {
         this(socket.level(), timeoutMs);
         this.exposesListeners = socket.exposesListeners();
@@ -48,7 +46,7 @@ public final class CommandSession {
         severityOutput = form;
     }
 
-    /** Whether the mode that this command switches is on. */
+    /** Returns whether the mode that the given command switches is enabled. */
     boolean isIn(Command mode) {
         return modes.contains(mode);
     }
@@ -65,7 +63,7 @@ public final class CommandSession {
         return level;
     }
 
-    /** A level can only be lowered. */
+    /** Lowers the level and leaves expert mode. The level is never raised. */
     void lowerTo(Level lower) {
         modes.remove(Command.EXPERT_MODE);
         level = lower.compareTo(level) < 0 ? lower : level;
@@ -83,7 +81,7 @@ public final class CommandSession {
         timeoutMs = seconds * MS_PER_S;
     }
 
-    /** Whether more lines are wanted after the first. */
+    /** Returns whether prompt mode is on, in which the connection stays open for further lines. */
     public boolean prompting() {
         return prompting;
     }
@@ -92,7 +90,7 @@ public final class CommandSession {
         prompting = !prompting;
     }
 
-    /** What the last command goes on to tell, until the caller says anything. */
+    /** Returns the ring reader whose events are streamed until the client sends input, or null. */
     Rings.@Nullable Reader following() {
         return following;
     }
@@ -105,7 +103,7 @@ public final class CommandSession {
         following = null;
     }
 
-    /** Whether {@code quit} was said. */
+    /** Returns whether the session has ended, for example through {@code quit}. */
     public boolean ended() {
         return ended;
     }

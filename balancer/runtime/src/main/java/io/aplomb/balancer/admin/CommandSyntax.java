@@ -3,19 +3,16 @@ package io.aplomb.balancer.admin;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Divides a line of the runtime socket. A backslash makes the next character an ordinary one
- * (management guide 9.3): scripts rely on that to pass values that they do not trust.
- */
+/** Tokenizer for runtime API command lines. A backslash escapes the next character (management guide 9.3); scripts rely on this to pass untrusted values. */
 final class CommandSyntax {
     private CommandSyntax() {}
 
-    /** The commands between semicolons, their backslashes kept. */
+    /** Splits a line at semicolons, preserving backslashes. */
     static List<String> commands(String line) {
         return split(line, ";");
     }
 
-    /** The words of one command, their backslashes resolved. */
+    /** Splits one command into tokens and resolves backslash escapes. */
     static List<String> words(String command) {
         return split(command, " \t\r\n").stream()
                 .filter(word -> !word.isEmpty())
@@ -23,7 +20,7 @@ final class CommandSyntax {
                 .toList();
     }
 
-    /** The word at an index; empty where there is none. */
+    /** Returns the token at the index, or an empty string if there is none. */
     static String word(List<String> words, int index) {
         return index < words.size() ? words.get(index) : "";
     }

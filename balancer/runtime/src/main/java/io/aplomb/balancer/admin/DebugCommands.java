@@ -5,20 +5,15 @@ import io.aplomb.balancer.transport.Loop;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code show tasks}, and those {@code debug dev} commands that a process survives. They may block.
- */
+/** Implementation of {@code show tasks} and the non-fatal {@code debug dev} commands. The commands may block. */
 record DebugCommands(Diagnosis diagnosis) {
-    /** Long enough to try out what watches the process; a slip of the finger ends by itself. */
+    /** Long enough to test a process supervisor, yet a mistyped delay ends on its own. */
     private static final long MAX_MS = 60_000;
 
-    /** An answer is held in memory whole. */
+    /** Limits the response size, since a response is held entirely in memory. */
     private static final long MAX_BYTES = 16 << 20;
 
-    /**
-     * What other threads have handed to each loop and it has not got to; asks no loop, so a stuck
-     * one shows.
-     */
+    /** Lists the tasks queued on each event loop. Does not wait for the loops, so it also reveals a stuck one. */
     String tasks() {
         List<Integer> waiting = diagnosis.loops().get().stream().map(Loop::readyTasks).toList();
         int total = waiting.stream().mapToInt(Integer::intValue).sum();
@@ -46,7 +41,7 @@ record DebugCommands(Diagnosis diagnosis) {
         return "";
     }
 
-    /** Holds up this conversation alone. */
+    /** Sleeps, delaying only the calling connection. */
     static String delay(List<String> rest) throws RefusedChangeException {
         try {
             Thread.sleep(amount(rest, MAX_MS));
@@ -56,7 +51,7 @@ record DebugCommands(Diagnosis diagnosis) {
         return "";
     }
 
-    /** Keeps the last event loop busy, and with it its clients waiting. */
+    /** Spins on the last event loop, which stalls that loop's clients. */
     String loop(List<String> rest) throws RefusedChangeException {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(amount(rest, MAX_MS));
         diagnosis

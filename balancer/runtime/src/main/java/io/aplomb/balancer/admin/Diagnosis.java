@@ -7,11 +7,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * What the commands for finding faults reach.
- *
- * @param log takes a line to the targets of the global section
- * @param debugCommands counts the {@code debug dev} commands that were run
- */
+/** Dependencies of the debugging commands. @param log sends a line to the log targets of the global section @param debugCommands counts the {@code debug dev} commands that have run */
 public record Diagnosis(
         Traces traces, Consumer<String> log, Supplier<List<Loop>> loops, LongAdder debugCommands) {}

@@ -8,7 +8,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** {@code show errors} in HAProxy's form; the violated rule stands for the states of its parser. */
+/** Formatter for {@code show errors} in HAProxy's format. The violated rule replaces HAProxy's parser states. */
 final class ErrorText {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss.SSS", Locale.ENGLISH)
@@ -17,10 +17,7 @@ final class ErrorText {
 
     private ErrorText() {}
 
-    /**
-     * @param proxyId -1 for all
-     * @param side "request", "response", or anything else for both
-     */
+    /** Formats the captured errors. @param proxyId the proxy to show, or -1 for all @param side "request", "response", or any other value for both */
     static String of(CapturedErrors errors, int proxyId, String side, Instant now) {
         StringBuilder out =
                 new StringBuilder(
@@ -59,7 +56,7 @@ final class ErrorText {
         return "%s %s (#%d)".formatted(kind, party.name(), party.id());
     }
 
-    /** Each line after its offset; a plus marks the rest of a long one. */
+    /** Appends the data with an offset before each line; a plus sign marks the continuation of a long line. */
     private static void dump(String octets, StringBuilder out) {
         int at = 0;
         while (at < octets.length()) {

@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.StatsSocket.Level;
 import io.aplomb.balancer.observability.log.Rings;
 import java.util.List;
 
-/** {@code show events}: what rings hold, and what comes into them from now on. */
+/** Implementation of {@code show events}, which prints the contents of a ring and can stream new events. */
 final class EventCommands {
 
     private static final String ROW = "    %-10s : type=%s, %d dropped, %s\n";
@@ -15,7 +15,7 @@ final class EventCommands {
         this.rings = rings;
     }
 
-    /** {@code show events [<sink>] [-w] [-n]}; the words of its refusals have no line end. */
+    /** Runs {@code show events [<sink>] [-w] [-n]}. Its error messages have no line terminator. */
     String show(List<String> rest, CommandSession session) {
         if (rest.isEmpty()) {
             return list();

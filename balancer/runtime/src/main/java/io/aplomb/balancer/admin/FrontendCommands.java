@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** Commands about frontends and the process's limits. */
+/** Runtime API commands for frontends and process-wide limits. */
 final class FrontendCommands {
 
     private static final String RATE_LIMITS =

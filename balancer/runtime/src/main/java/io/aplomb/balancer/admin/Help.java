@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What {@code help} and an unknown command are answered. */
+/** Responses to {@code help} and to unknown commands. */
 final class Help {
     private Help() {}
 
@@ -33,10 +33,7 @@ final class Help {
                 .toList();
     }
 
-    /**
-     * Word by word those that go on as the line does, slips of the finger allowed, as long as any
-     * does.
-     */
+    /** Narrows the commands to those that match the line, token by token and tolerating typos. Stops at the first token that matches none. */
     private static List<Command> nearest(List<String> line, List<Command> all) {
         List<Command> left = all;
         for (int i = 0; i < line.size(); i++) {

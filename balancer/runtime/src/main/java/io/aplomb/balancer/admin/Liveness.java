@@ -1,20 +1,14 @@
 package io.aplomb.balancer.admin;
 
-/**
- * Whether a process does what it is there for, as far as it can tell itself. Frontends that an
- * operator stopped do not count.
- *
- * @param answeringLoops event loops that got to a task in time
- * @param boundListeners bind lines whose sockets are all open
- */
+/** Result of the process's self-check. Frontends that an operator has stopped are not counted. @param answeringLoops number of event loops that ran a task in time @param boundListeners number of bind lines whose sockets are all open */
 public record Liveness(int loops, int answeringLoops, int listeners, int boundListeners) {
 
-    /** All loops answer, and all that shall be listened on is; something is. */
+    /** Returns whether all loops respond, all listeners are bound, and there is at least one listener. */
     public boolean isUp() {
         return answeringLoops == loops && boundListeners == listeners && listeners > 0;
     }
 
-    /** What {@code show health} answers. */
+    /** Returns the output of {@code show health}. */
     String text() {
         return """
         Status: %s

@@ -16,17 +16,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where HAProxy tells of its insides: the same of this process and its Java machine. */
+/** Output of the commands that show HAProxy's internals, with the equivalent data of this process and its JVM. */
 final class MachineText {
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
     private static final Path MAPPINGS = Path.of("/proc/self/maps");
 
-    /** Enough to see what a thread waits for. */
+    /** Stack depth that is sufficient to see what a thread is waiting for. */
     private static final int FRAMES = 8;
 
     private MachineText() {}
 
-    /** {@code show fd [num]}. */
+    /** Returns the output of {@code show fd [num]}. */
     static String descriptors(List<String> rest) {
         try (Stream<Path> all = Files.list(DESCRIPTORS)) {
             return all.map(path -> String.valueOf(path.getFileName()))
@@ -47,7 +47,7 @@ final class MachineText {
         }
     }
 
-    /** {@code show libs}. */
+    /** Returns the output of {@code show libs}. */
     static String libraries() {
         try (Stream<String> lines = Files.lines(MAPPINGS, StandardCharsets.ISO_8859_1)) {
             return lines.filter(line -> line.contains(" r-xp ") && line.contains("/"))
@@ -59,7 +59,7 @@ final class MachineText {
         }
     }
 
-    /** {@code show threads}. */
+    /** Returns the output of {@code show threads}. */
     static String threads() {
         StringBuilder out = new StringBuilder();
         for (ThreadInfo thread :
@@ -77,7 +77,7 @@ final class MachineText {
         return out.toString();
     }
 
-    /** {@code show activity}. */
+    /** Returns the output of {@code show activity}. */
     static String activity() {
         StringBuilder out = new StringBuilder();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -97,7 +97,7 @@ final class MachineText {
         return out.toString();
     }
 
-    /** {@code show pools}. */
+    /** Returns the output of {@code show pools}. */
     static String pools() {
         StringBuilder out = new StringBuilder("Dumping pools usage.\n");
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {

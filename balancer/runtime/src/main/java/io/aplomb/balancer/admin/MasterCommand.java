@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of the master socket: their words, and what {@code help} says about each. */
+/** The master socket commands, each with its keywords and its {@code help} line. */
 enum MasterCommand {
     OPERATOR("operator", "lower the level of the current CLI session to operator"),
     RELOAD("reload", "reload the configuration"),

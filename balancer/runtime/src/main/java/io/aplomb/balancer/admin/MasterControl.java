@@ -2,45 +2,26 @@ package io.aplomb.balancer.admin;
 
 import java.util.List;
 
-/**
- * What the master socket steers and shows. HAProxy has a master process that replaces its workers;
- * here one process replaces its configuration, and tells of both roles. Any thread.
- */
+/** Operations and status behind the master socket. HAProxy has a master process that replaces its workers; here a single process replaces its configuration and reports itself in both roles. Thread-safe. */
 public interface MasterControl {
 
-    /**
-     * How the process stands.
-     *
-     * @param reloads all that were asked for
-     * @param failed those that were refused, since the last that was not
-     * @param uptimeS since the start
-     * @param configurationAgeS since the configuration in force was taken up
-     */
+    /** Status of the process. @param reloads total number of requested reloads @param failed number of failed reloads since the last successful one @param uptimeS seconds since startup @param configurationAgeS seconds since the active configuration was applied */
     record Standing(int reloads, int failed, long uptimeS, long configurationAgeS) {}
 
     Standing standing();
 
-    /**
-     * The process of a {@code program} section.
-     *
-     * @param reloads that it has outlived
-     * @param leaving whether it was told to end
-     */
+    /** The process of a {@code program} section. @param reloads number of reloads that it has survived @param leaving whether it has been asked to terminate */
     record Child(long processId, String name, int reloads, long uptimeS, boolean leaving) {}
 
-    /** Those that run. */
+    /** Returns the running programs. */
     List<Child> programs();
 
-    /**
-     * What a reload, or the start, came to.
-     *
-     * @param said what was printed about it, lines with their ends
-     */
+    /** Result of a reload or of startup. @param said the messages printed, including line terminators */
     record Outcome(boolean applied, String said) {}
 
-    /** Reads the configuration again and waits until it is taken up or refused. */
+    /** Rereads the configuration and blocks until it has been applied or rejected. */
     Outcome reload();
 
-    /** The last reload, or the start. */
+    /** Returns the result of the last reload, or of startup if there has been none. */
     Outcome last();
 }

@@ -9,10 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One conversation on the master socket (management guide 9.4): commands of its own, and those of
- * the runtime sockets behind {@code @1} or {@code @!PID}. For one thread at a time.
- */
+/** Interpreter for one connection to the master socket (management guide 9.4). Runs master commands, and runtime API commands prefixed with {@code @1} or {@code @!PID}. Not thread-safe. */
 final class MasterConversation implements Respondent {
 
     private static final String ROW = "%-15s %-15s %-15s %-15s %-15s\n";
@@ -25,10 +22,10 @@ final class MasterConversation implements Respondent {
     private final String version;
     private final long processId = ProcessHandle.current().pid();
 
-    /** Whether lines without {@code @} are for the worker. */
+    /** Whether lines without an {@code @} prefix go to the worker. */
     private boolean toWorker;
 
-    /** {@code mcli-debug-mode}: the master knows the worker's commands too. */
+    /** Whether {@code mcli-debug-mode} is on, in which the master also accepts worker commands. */
     private boolean debugging;
 
     MasterConversation(RuntimeCommands worker, MasterControl control, String version) {
@@ -93,7 +90,7 @@ final class MasterConversation implements Respondent {
         return run(chosen, parts[1], session);
     }
 
-    /** Null for a process that is not there. */
+    /** Returns true if the prefix selects the worker, false for the master, and null for an unknown process. */
     private @Nullable Boolean isWorker(String target) {
         if (target.equals("@") || target.equals("@master") || target.equals("@0")) {
             return false;
@@ -118,7 +115,7 @@ final class MasterConversation implements Respondent {
         return answer.isEmpty() ? "" : answer + "\n";
     }
 
-    /** Unlike a worker, the master answers nothing, and takes no argument for "off". */
+    /** Switches a mode. Unlike a worker, the master sends no response and treats a missing argument as "off". */
     private String switchMode(List<String> words, CommandSession session) {
         if (!session.isAtLeast(Level.ADMIN)) {
             return DENIED;
@@ -163,7 +160,7 @@ final class MasterConversation implements Respondent {
         return "";
     }
 
-    /** As HAProxy 2.7 and later answer; 2.6 hangs up without a word. */
+    /** Reloads and responds like HAProxy 2.7 and later; 2.6 closes the connection without a response. */
     private String reload(CommandSession session) {
         MasterControl.Outcome outcome = control.reload();
         session.end();

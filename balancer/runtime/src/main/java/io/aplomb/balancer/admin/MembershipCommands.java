@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Commands by which servers (HAProxy 2.6) and backends (later versions) come and go. */
+/** Runtime API commands that add and remove servers (HAProxy 2.6) and backends (later versions). */
 final class MembershipCommands {
     private static final String NO_NAME = "Require 'backend/server'.";
 
@@ -35,7 +35,7 @@ final class MembershipCommands {
         return "Server deleted.";
     }
 
-    /** The same words with {@code backend/server} as two, and names for ids. */
+    /** Returns the arguments with {@code backend/server} split in two and ids replaced by names. */
     private List<String> split(List<String> rest) throws RefusedChangeException {
         if (rest.isEmpty() || !rest.getFirst().matches("[^/]*/.+")) {
             throw new RefusedChangeException(NO_NAME);
@@ -53,7 +53,7 @@ final class MembershipCommands {
         return words;
     }
 
-    /** {@code NAME from DEFAULTS [mode http|tcp]}. */
+    /** Runs {@code add backend NAME from DEFAULTS [mode http|tcp]}. */
     String addBackend(List<String> rest) throws RefusedChangeException {
         if (!String.join("\n", rest).matches(".+\nfrom\n.+(\nmode\n(http|tcp))?")) {
             throw new RefusedChangeException(
@@ -108,7 +108,7 @@ final class MembershipCommands {
         return backend.connections() > 0 ? "Backend still has attached streams on it.\n" : null;
     }
 
-    /** The backend that the first word names. */
+    /** Returns the backend named by the first argument. */
     static BackendRuntime backend(RunningProxies proxies, List<String> rest)
             throws RefusedChangeException {
         if (rest.isEmpty()) {

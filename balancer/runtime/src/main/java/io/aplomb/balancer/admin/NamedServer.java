@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The first word of many commands: {@code backend/server}, each a name or {@code #id}. */
+/** Resolver for the {@code backend/server} argument of many commands. Each part is a name or {@code #id}. */
 final class NamedServer {
 
     private NamedServer() {}
 
-    /** The command's answer, or why there is no such server. */
+    /** Runs the command on the named server and returns its response, or an error message if the lookup fails. */
     static String with(
             RuntimeCommands.Surroundings around,
             List<String> rest,
@@ -33,7 +33,7 @@ final class NamedServer {
         return backend.config().disabled() ? "Proxy is disabled.\n" : command.apply(server);
     }
 
-    /** By its name or {@code #id}. */
+    /** Returns the backend with the given name or {@code #id}, or null. */
     static @Nullable BackendRuntime backend(RunningProxies all, String word) {
         return word.startsWith("#")
                 ? all.backends().stream()
@@ -43,7 +43,7 @@ final class NamedServer {
                 : all.backend(word);
     }
 
-    /** Likewise. */
+    /** Returns the server with the given name or {@code #id}, or null. */
     static @Nullable ServerRuntime server(BackendRuntime backend, String word) {
         return word.startsWith("#")
                 ? backend.servers().stream()

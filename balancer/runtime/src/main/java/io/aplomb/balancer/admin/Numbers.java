@@ -3,14 +3,14 @@ package io.aplomb.balancer.admin;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as the commands take them. */
+/** Parsers for numeric command arguments. */
 final class Numbers {
 
     private static final int MAX_DIGITS = 10;
 
     private Numbers() {}
 
-    /** A time above 0, with or without a unit from seconds to days, or null. */
+    /** Parses a positive duration with an optional unit (s, m, h or d). Returns seconds, or null if it is invalid. */
     static @Nullable Long seconds(String text) {
         if (!text.matches("[1-9][0-9]{0,6}[smhd]?")) {
             return null;
@@ -25,7 +25,7 @@ final class Numbers {
         return unit.toSeconds(Long.parseLong(text.replaceFirst("[smhd]", "")));
     }
 
-    /** A number of at most ten digits, or null. */
+    /** Parses an unsigned number of at most ten digits. Returns null if it is invalid. */
     static @Nullable Long natural(String text) {
         boolean digits =
                 !text.isEmpty()

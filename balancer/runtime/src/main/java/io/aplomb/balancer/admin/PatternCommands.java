@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands on ACLs and maps (management manual 9.3 "add acl" and so on) with HAProxy 2.6's
- * answers. Any thread.
- */
+/** Runtime API commands for ACLs and maps (management guide 9.3, "add acl" and others), with the responses of HAProxy 2.6. Thread-safe. */
 final class PatternCommands {
 
     private static final String REFERENCE = "#0x";
@@ -23,15 +20,13 @@ final class PatternCommands {
     private final PatternSets sets;
     private final boolean map;
 
-    /**
-     * @param map whether the command names a map, not an ACL
-     */
+    /** Creates the commands for one kind of pattern set. @param map true for maps, false for ACLs */
     PatternCommands(PatternSets sets, boolean map) {
         this.sets = sets;
         this.map = map;
     }
 
-    /** What follows the command's words: {@code [@VERSION] SET KEY VALUE}. */
+    /** Parsed command arguments of the form {@code [@VERSION] SET KEY VALUE}. */
     private record Call(@Nullable Integer version, List<String> words) {
 
         static Call of(List<String> rest) {
@@ -122,9 +117,7 @@ final class PatternCommands {
                 : ", value=\"%s\", type=\"%s\"".formatted(found.text(), view.output().label());
     }
 
-    /**
-     * @param payload lines of a key and a value, or null when the words say it
-     */
+    /** Runs {@code add acl} or {@code add map}. @param payload lines of key and value, or null if the arguments contain the entry */
     String add(List<String> rest, @Nullable String payload) {
         Call call = Call.of(rest);
         int needed = map && payload == null ? 3 : payload == null ? 2 : 1;
@@ -169,7 +162,7 @@ final class PatternCommands {
         return "";
     }
 
-    /** Maps only. */
+    /** Runs {@code set map}, which has no ACL equivalent. */
     String change(List<String> words) throws RefusedChangeException {
         if (words.size() < 3) {
             return "'set map' expects three parameters: map identifier, key and value.\n";
@@ -238,7 +231,7 @@ final class PatternCommands {
         return set.commit(call.version) ? "" : "Version number out of range.\n";
     }
 
-    /** The set that the first word names: {@code #NUMBER} or a file. */
+    /** Returns the set that the first argument names as {@code #NUMBER} or by file, or null. */
     private @Nullable PatternSet set(List<String> words) {
         String name = words.isEmpty() ? "" : words.getFirst();
         Long number = name.startsWith("#") ? Numbers.natural(name.substring(1)) : null;
@@ -254,7 +247,7 @@ final class PatternCommands {
         return null;
     }
 
-    /** The entry's number in {@code #0x1a2b}. */
+    /** Parses an entry reference such as {@code #0x1a2b}. */
     private static long entry(String reference) throws RefusedChangeException {
         try {
             return Long.decode(reference.substring(1));

@@ -11,42 +11,42 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What commands can change of the process and of frontends. Any thread. */
+/** Operations on the process and its frontends that runtime API commands use. Thread-safe. */
 public interface ProcessControl {
 
-    /** Stops listening for a while; false when that cannot be done. */
+    /** Suspends listening. Returns false on failure. */
     boolean pause(FrontendRuntime frontend);
 
-    /** Listens again; false when that cannot be done. */
+    /** Resumes listening. Returns false on failure. */
     boolean resume(FrontendRuntime frontend);
 
-    /** Stops listening for good. */
+    /** Stops listening permanently. Returns false on failure. */
     boolean stop(FrontendRuntime frontend);
 
-    /** A number that no other session has. */
+    /** Allocates a unique session number. */
     long nextSessionNumber();
 
-    /** Concurrent connections of the whole process. */
+    /** Sets the process-wide limit on concurrent connections. */
     void maxConn(int limit);
 
-    /** The limits of the whole process. */
+    /** Returns the process-wide load and its limits. */
     ProcessLoad load();
 
-    /** Whether the process serves; waits a moment for loops that are slow to answer. */
+    /** Checks whether the process is serving, waiting briefly for slow event loops. */
     Liveness liveness();
 
-    /** Copies of all listening sockets, which the caller closes. */
+    /** Duplicates the descriptors of all listening sockets. The caller must close them. */
     List<Integer> copyListeningSockets() throws IOException;
 
-    /** The {@code proc.} variable of that name; null when it is not set. */
+    /** Returns the value of a {@code proc.} variable, or null if it is not set. */
     @Nullable Value variable(VariableName name);
 
     /** Evaluates and sets a {@code proc.} variable. */
     void set(HttpAction.SetVariable variable);
 
-    /** {@code set profiling tasks}, until the next reload. */
+    /** Applies {@code set profiling tasks} until the next reload. */
     void profile(LoopTuning.Profiling mode);
 
-    /** What each event loop has measured. */
+    /** Returns the profiling data of each event loop. */
     List<RunQueue.Profile> profiles();
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** {@code set profiling} and {@code show profiling}, in HAProxy's columns. */
+/** Implementation of {@code set profiling} and {@code show profiling}, with HAProxy's columns. */
 final class ProfilingCommands {
     private static final String STATUS = "%-36s: %-13s # set profiling %s\n";
     private static final String ROW = "  %-22s%13s%10s%10s%10s%10s\n";

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** {@code show resolvers} (management manual 9.3). */
+/** Formatter for {@code show resolvers} (management guide 9.3). */
 final class ResolverText {
 
     private ResolverText() {}
 
-    /** About one section, or all where none is named. */
+    /** Formats the named section, or all sections if none is named. */
     static String of(Map<String, List<NameServerFigures>> sections, List<String> rest) {
         String wanted = rest.isEmpty() ? null : rest.getFirst();
         if (wanted != null && !sections.containsKey(wanted)) {
@@ -29,7 +29,7 @@ final class ResolverText {
         return out.toString();
     }
 
-    /** {@code show stat domain resolvers}, as CSV or typed. */
+    /** Formats {@code show stat domain resolvers} as CSV or in the typed format. */
     static String statistics(Map<String, List<NameServerFigures>> sections, boolean typed) {
         StringBuilder out = new StringBuilder();
         if (!typed) {

@@ -1,22 +1,22 @@
 package io.aplomb.balancer.admin;
 
-/** Who answers the lines of one conversation. */
+/** Interpreter for the command lines of one runtime or master socket connection. */
 interface Respondent {
 
-    /** Runs a line; see {@link RuntimeCommands#run}. May wait. */
+    /** Runs a line and returns the response; see {@link RuntimeCommands#run}. May block. */
     String answer(String line, CommandSession session);
 
-    /** Stands before each line of a caller who asked for it. */
+    /** Returns the prompt that precedes each line in prompt mode. */
     default String prompt(CommandSession session) {
         return "> ";
     }
 
-    /** Whether the conversation goes on after the first line without a prompt, too. */
+    /** Returns whether the connection stays open after the first line even outside prompt mode. */
     default boolean staysOpen() {
         return false;
     }
 
-    /** Whether the caller may have the listening sockets ({@code -x}). */
+    /** Returns whether the client may receive the listening sockets ({@code -x}). */
     default boolean passesListeners(CommandSession session) {
         return session.exposesListeners();
     }

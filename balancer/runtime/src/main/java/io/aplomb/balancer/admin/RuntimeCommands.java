@@ -26,15 +26,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands of the runtime socket with HAProxy 2.6's answers (management manual 9.3). Any
- * thread; nothing here reads or writes a socket.
- */
+/** Dispatcher for the runtime API commands, with the responses of HAProxy 2.6 (management guide 9.3). Performs no socket I/O. Thread-safe. */
 public final class RuntimeCommands {
 
     static final String DENIED = "Permission denied\n";
 
-    /** At the end of a line: more lines follow, up to an empty one. */
+    /** Marker at the end of a line that announces a payload, which ends at an empty line. */
     static final String PAYLOAD = "<<";
 
     private final Surroundings around;
@@ -48,18 +45,7 @@ public final class RuntimeCommands {
     private final SettingCommands settings;
     private volatile String startupLogs = "";
 
-    /**
-     * What the commands look at and change.
-     *
-     * @param running the configuration in force
-     * @param tables its stick tables
-     * @param nameServers those that servers' names are looked up by, by {@code resolvers} section
-     * @param tls the commands about certificates
-     * @param renewals of certificates that authorities give out
-     * @param peers answers {@code show peers} with these arguments
-     * @param rings what the program keeps of its log lines
-     * @param changes adds and deletes servers of the configuration in force
-     */
+    /** The components that the commands inspect and change. @param running the active configuration @param tables its stick tables @param nameServers name server metrics by {@code resolvers} section @param tls the certificate commands @param renewals the ACME certificate renewals @param peers runs {@code show peers} with the given arguments @param rings the ring buffers of log lines @param changes adds and deletes servers of the active configuration */
     public record Surroundings(
             Supplier<RunningProxies> running,
             Supplier<Collection<StickTable>> tables,
@@ -87,12 +73,12 @@ public final class RuntimeCommands {
         this.sessions = new SessionCommands(around, callers);
     }
 
-    /** Who is connected to the runtime sockets. */
+    /** Returns the registry of clients connected to the runtime sockets. */
     Callers callers() {
         return callers;
     }
 
-    /** A longer line, its payload included, ends a conversation: {@code tune.bufsize}. */
+    /** Returns {@code tune.bufsize}. A longer line, including its payload, closes the connection. */
     int maxLineBytes() {
         return around.running().get().config().global().tuning().bufferSizeBytes();
     }
@@ -101,27 +87,22 @@ public final class RuntimeCommands {
         return around.process();
     }
 
-    /** What {@code show startup-logs} answers from now on. */
+    /** Sets the output of {@code show startup-logs}. */
     public void startupLogs(String lines) {
         startupLogs = lines;
     }
 
-    /** For a caller who connects now. */
+    /** Allocates the session number for a new runtime socket client. */
     long nextSessionNumber() {
         return around.process().nextSessionNumber();
     }
 
-    /** The time that {@link Callers} are told, in milliseconds. */
+    /** Returns the current time on the clock used by {@link Callers}, in milliseconds. */
     long nowMs() {
         return around.control().nowMs();
     }
 
-    /**
-     * Runs one line, whose commands are separated by semicolons. After {@code <<} at its end come
-     * the lines of the last command's payload.
-     *
-     * @return the answers, each ended by an empty line
-     */
+    /** Runs a line of semicolon-separated commands. If the line ends with {@code <<}, the payload of the last command follows it. @return the responses, each terminated by an empty line */
     public String run(String line, CommandSession session) {
         StringBuilder out = new StringBuilder();
         int end = line.indexOf(PAYLOAD + "\n");
@@ -152,7 +133,7 @@ public final class RuntimeCommands {
         return Severities.mark(Command.HELP, Help.unknown(line, session), session.severityOutput());
     }
 
-    /** Callers speak UTF-8, while what is compared with traffic has one character an octet. */
+    /** Runs a command whose arguments are compared with traffic. Clients send UTF-8, whereas samples hold one byte per character. */
     private String attemptOnOctets(
             Command command, List<String> rest, @Nullable String payload, CommandSession session) {
         List<String> words = rest.stream().map(Octets::encodeUtf8).toList();
@@ -174,7 +155,7 @@ public final class RuntimeCommands {
         }
     }
 
-    /** Manual 9.3 "level": what is not shown needs admin, as HAProxy has it. */
+    /** Returns the level that a command requires (management guide 9.3, "level"). As in HAProxy, the default is admin. */
     private static Level needed(Command command) {
         return switch (command) {
             case SHOW_BACKEND,
@@ -305,9 +286,7 @@ public final class RuntimeCommands {
         };
     }
 
-    /**
-     * Keys are addresses, cookies or tokens: the level {@code user} learns only how many there are.
-     */
+    /** Runs {@code show table}. Keys may be addresses, cookies or tokens, so level {@code user} sees only their number. */
     private String showTable(List<String> rest, CommandSession session) {
         if (rest.isEmpty() || session.isAtLeast(Level.OPERATOR)) {
             return tables().show(rest);
@@ -389,7 +368,7 @@ public final class RuntimeCommands {
             case SHOW_SSL_PROVIDERS ->
                     "Loaded providers : \n\t- " + TlsSessionFacts.implementation() + "\n";
             case SHOW_TLS_KEYS -> around.tls().ticketKeys().show(rest);
-            default -> throw new IllegalArgumentException("no command of TLS: " + command);
+            default -> throw new IllegalArgumentException("not a TLS command: " + command);
         };
     }
 
@@ -408,7 +387,7 @@ public final class RuntimeCommands {
             case USER -> session.lowerTo(Level.USER);
             case PROMPT -> session.togglePrompt();
             case QUIT -> session.end();
-            default -> throw new IllegalArgumentException("no command of the session: " + command);
+            default -> throw new IllegalArgumentException("not a session command: " + command);
         }
         return "";
     }

@@ -10,19 +10,16 @@ import io.netty.channel.ChannelOption;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Who comes in by one {@code stats socket}: a {@link CommandConversation} each, with the rights the
- * line gives. Event loops.
- */
+/** Admission control for one {@code stats socket}. Gives each connection a {@link CommandConversation} with the configured access level. Called on event loops. */
 public final class RuntimeSocket implements Admission {
 
-    /** Whoever is one too many waits in the kernel's queue and is looked at again so often. */
+    /** Retry interval at the connection limit; excess clients wait in the kernel's accept queue. */
     private static final long ASK_AGAIN_MS = 100;
 
-    /** As HAProxy's. */
+    /** Connection limit of the master socket, as in HAProxy. */
     private static final int MASTER_CALLERS = 10;
 
-    /** HAProxy lets them be silent for ever. */
+    /** Idle timeout of the master socket; HAProxy has none. */
     private static final long MASTER_TIMEOUT_MS = 24 * 3_600_000L;
 
     private final StatsSocket socket;
@@ -30,18 +27,10 @@ public final class RuntimeSocket implements Admission {
     private final Supplier<RuntimeCommands> commands;
     private final Function<RuntimeCommands, Respondent> respondents;
 
-    /**
-     * What all sockets of the process have in common.
-     *
-     * @param open conversations going on
-     * @param maxOpen how many there may be ({@code stats maxconn})
-     * @param timeoutMs how long one may be silent ({@code stats timeout})
-     */
+    /** Limits shared by all runtime sockets of the process. @param open number of open connections @param maxOpen maximum number of connections ({@code stats maxconn}) @param timeoutMs idle timeout ({@code stats timeout}) */
     public record Limits(Gauge open, int maxOpen, long timeoutMs) {}
 
-    /**
-     * @param commands asked for at each connection, not before
-     */
+    /** Creates a runtime socket. @param commands evaluated for each new connection, not earlier */
     public RuntimeSocket(StatsSocket socket, Limits limits, Supplier<RuntimeCommands> commands) {
         this(socket, limits, commands, runtime -> runtime::run);
     }
@@ -57,7 +46,7 @@ public final class RuntimeSocket implements Admission {
         this.respondents = respondents;
     }
 
-    /** The master socket ({@code -S}). */
+    /** Creates the master socket ({@code -S}). */
     public static RuntimeSocket ofMaster(
             StatsSocket socket,
             Supplier<RuntimeCommands> commands,

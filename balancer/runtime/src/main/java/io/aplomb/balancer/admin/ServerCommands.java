@@ -12,7 +12,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import java.util.function.Function;
 
-/** Commands about one server, named {@code backend/server}. */
+/** Runtime API commands for a single server, identified as {@code backend/server}. */
 final class ServerCommands {
 
     private static final int MAX_PORT = 65_535;
@@ -174,7 +174,7 @@ final class ServerCommands {
         return "";
     }
 
-    /** {@code addr ADDRESS [port PORT]}. */
+    /** Handles {@code addr ADDRESS [port PORT]}. */
     private String address(ServerRuntime server, List<String> values) {
         if (values.isEmpty()) {
             return "set server <b>/<s> addr requires an address and optionally a port.\n";
@@ -208,7 +208,7 @@ final class ServerCommands {
         return told + BY;
     }
 
-    /** With a sign it is an offset to the port that the client came to. */
+    /** Changes the port. A signed value is an offset from the port to which the client connected. */
     private static String moveToPort(ServerRuntime server, IpAddress address, String text) {
         if (!text.matches("[-+]?[0-9]{1,5}") || Math.abs(Integer.parseInt(text)) > MAX_PORT) {
             return "problem converting port '%s' to an int".formatted(text);

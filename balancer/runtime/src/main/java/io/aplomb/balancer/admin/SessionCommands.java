@@ -4,7 +4,7 @@ import io.aplomb.balancer.listener.SessionView;
 import java.util.List;
 import java.util.function.Function;
 
-/** Commands about sessions, those of clients and those of callers of the runtime sockets. */
+/** Runtime API commands for sessions, including those of runtime socket clients. */
 final class SessionCommands {
 
     private final RuntimeCommands.Surroundings around;
@@ -15,7 +15,7 @@ final class SessionCommands {
         this.callers = callers;
     }
 
-    /** {@code show sess [<id>|all]}; as in HAProxy, what is no id shows them all, a line each. */
+    /** Runs {@code show sess [<id>|all]}. As in HAProxy, an argument that is not an id lists all sessions, one per line. */
     String show(List<String> rest) {
         String wanted = rest.isEmpty() ? "" : rest.getFirst();
         if (wanted.equals("all")) {

@@ -3,10 +3,10 @@ package io.aplomb.balancer.admin;
 import io.aplomb.balancer.listener.SessionView;
 import java.util.List;
 
-/** The sessions of clients that run now. Any thread but an event loop's; may wait for the loops. */
+/** Registry of the active client sessions. Thread-safe, but methods may wait for the event loops and must not be called on one. */
 public interface SessionDirectory {
 
-    /** For a program without such a list: nothing is shown and nothing is found. */
+    /** A directory that contains no sessions. */
     SessionDirectory EMPTY =
             new SessionDirectory() {
                 @Override
@@ -25,12 +25,12 @@ public interface SessionDirectory {
                 }
             };
 
-    /** All of them, in no order. */
+    /** Returns all sessions in no particular order. */
     List<SessionView> sessions();
 
-    /** The one of that number, or none. */
+    /** Returns the session with the given number, or an empty list. */
     List<SessionView> session(long number);
 
-    /** Ends one; false when there is none of that number. */
+    /** Terminates a session. Returns false if there is none with that number. */
     boolean shutDown(long number);
 }

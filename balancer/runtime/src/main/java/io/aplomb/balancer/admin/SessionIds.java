@@ -1,9 +1,6 @@
 package io.aplomb.balancer.admin;
 
-/**
- * How sessions are named: HAProxy shows pointers, which are never 0; here it is the session's
- * number, plus one.
- */
+/** Conversion between session numbers and displayed ids. HAProxy shows pointers, which are never 0, so an id is the session number plus one. */
 final class SessionIds {
 
     private static final int HEXADECIMAL = 16;
@@ -14,7 +11,7 @@ final class SessionIds {
         return "0x" + Long.toHexString(number + 1);
     }
 
-    /** The number of a session, or -1 where the text names none. */
+    /** Returns the session number, or -1 if the text is not a valid id. */
     static long parse(String text) {
         try {
             long id =

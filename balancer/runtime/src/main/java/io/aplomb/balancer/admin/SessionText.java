@@ -17,10 +17,7 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What {@code show sess} says of a session, in the words of HAProxy 2.6. Figures of HAProxy's own
- * machinery that have no counterpart here (task state, epoch, calls, flags of channels) are 0.
- */
+/** Formatter for {@code show sess} in the format of HAProxy 2.6. Fields for HAProxy internals that have no counterpart here (task state, epoch, calls, channel flags) are 0. */
 final class SessionText {
 
     private static final long MS_PER_S = 1_000;
@@ -29,12 +26,12 @@ final class SessionText {
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss.SSSSSS", Locale.ROOT);
 
-    /** States of a stream connector as HAProxy numbers them. */
+    /** HAProxy's number for the established state of a stream connector. */
     private static final int ESTABLISHED = 8;
 
     private SessionText() {}
 
-    /** One line. */
+    /** Formats the one-line summary of a session. */
     static String line(SessionView session) {
         FrontendRuntime frontend = session.listener().frontendRuntime();
         ServerRuntime server = session.server();
@@ -65,7 +62,7 @@ final class SessionText {
                                 left(session.dispatchLeftMs()));
     }
 
-    /** Several lines, for {@code show sess all} and for one of them. */
+    /** Formats the multi-line details for {@code show sess all} and {@code show sess ID}. */
     static String details(SessionView session) {
         StringBuilder out = new StringBuilder();
         out.append(
@@ -125,7 +122,7 @@ final class SessionText {
         out.append(address(upstream.remote())).append('\n');
     }
 
-    /** Before one is chosen, a {@code listen} section counts as its own, as in HAProxy. */
+    /** Returns the session's backend. As in HAProxy, a {@code listen} section is its own backend until one is selected. */
     private static @Nullable Proxy backend(SessionView session) {
         BackendRuntime chosen = session.backend();
         if (chosen != null) {

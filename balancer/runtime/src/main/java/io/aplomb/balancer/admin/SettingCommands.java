@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-/** Commands about process variables, dynamic cookies, and the modes of a session. */
+/** Runtime API commands for process variables, dynamic cookies and session modes. */
 final class SettingCommands {
     private static final String SCOPE = "proc.";
     private static final String NO_NAME = "Missing process-wide variable identifier.\n";

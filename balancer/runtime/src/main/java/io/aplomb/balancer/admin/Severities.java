@@ -4,10 +4,7 @@ import io.aplomb.balancer.model.StatsSocket.SeverityOutput;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * {@code severity-output}: the syslog severity in front of feedback; dumps have none. A command
- * that changes something answers nothing, one of a few known sentences, or why not.
- */
+/** Implementation of {@code severity-output}, which prefixes feedback, but not dumps, with a syslog severity. The severity is inferred from the text: a modifying command returns nothing, one of a few known messages, or an error. */
 final class Severities {
     private static final Pattern DONE =
             Pattern.compile(

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that only show. */
+/** The read-only {@code show} commands of the runtime API. */
 final class ShowCommands {
 
     private static final String NO_BACKEND = "Can't find backend.\n";
@@ -38,7 +38,7 @@ final class ShowCommands {
         return around.running().get();
     }
 
-    /** {@code show stat [domain <proxy|resolvers>] ...}. */
+    /** Runs {@code show stat [domain <proxy|resolvers>] ...}. */
     String statistics(List<String> rest) {
         if (!word(rest, 0).equals("domain")) {
             return ofProxies(rest);
@@ -54,7 +54,7 @@ final class ShowCommands {
         };
     }
 
-    /** {@code show stat [<iid>|<proxy> <type> <sid>] [desc|json|typed|up|no-maint]*}. */
+    /** Runs {@code show stat [<iid>|<proxy> <type> <sid>] [desc|json|typed|up|no-maint]*}. */
     private String ofProxies(List<String> rest) {
         StatsSnapshot snapshot = around.statistics().read(running());
         int proxyId = -1;
@@ -99,7 +99,7 @@ final class ShowCommands {
                 .orElse(0);
     }
 
-    /** {@code show info [typed|json|desc]*}. */
+    /** Runs {@code show info [typed|json|desc]*}. */
     String info(List<String> rest) {
         StatsSnapshot snapshot = around.statistics().read(running());
         if (rest.contains("json")) {
@@ -121,7 +121,7 @@ final class ShowCommands {
         return out.toString();
     }
 
-    /** {@code show env [NAME]}: what the configuration was read with. */
+    /** Runs {@code show env [NAME]}, which lists the environment used to parse the configuration. */
     String environment(List<String> rest) {
         Map<String, String> environment = new TreeMap<>(running().config().environment());
         if (rest.isEmpty()) {
@@ -133,7 +133,7 @@ final class ShowCommands {
         return value == null ? "Variable not found\n" : rest.getFirst() + "=" + value + "\n";
     }
 
-    /** {@code show errors [<iid>|<proxy>] [request|response]}. */
+    /** Runs {@code show errors [<iid>|<proxy>] [request|response]}. */
     String errors(List<String> rest) {
         if (!rest.isEmpty() && !isNumber(rest.getFirst()) && idOf(rest.getFirst()) == 0) {
             return "No such proxy.\n";
@@ -146,7 +146,7 @@ final class ShowCommands {
                 Instant.now());
     }
 
-    /** {@code show cli sockets}. */
+    /** Runs {@code show cli sockets}. */
     String sockets() {
         StringBuilder out = new StringBuilder("# socket lvl processes\n");
         for (StatsSocket socket : running().config().global().statsSockets()) {
@@ -168,7 +168,7 @@ final class ShowCommands {
         return backend == null ? null : List.of(backend);
     }
 
-    /** {@code show servers conn}. */
+    /** Runs {@code show servers conn}. */
     String serverConnections(List<String> rest) {
         Collection<BackendRuntime> backends = backends(rest);
         if (backends == null) {
@@ -213,7 +213,7 @@ final class ShowCommands {
                                 .collect(Collectors.joining(" ")));
     }
 
-    /** {@code show servers state}, version 1 of the format, as a state file has it. */
+    /** Runs {@code show servers state}, whose output is version 1 of the state file format. */
     String serverStates(List<String> rest) {
         Collection<BackendRuntime> backends = backends(rest);
         if (backends == null) {
@@ -227,7 +227,7 @@ final class ShowCommands {
         return address == null ? "-" : address.toString();
     }
 
-    /** {@code show cache}. */
+    /** Runs {@code show cache}. */
     String caches() {
         return running().describeCaches();
     }

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code trace} and {@code show trace} (management guide 9.3); their refusals have no line end. */
+/** Implementation of {@code trace} and {@code show trace} (management guide 9.3). Their error messages have no line terminator. */
 record TraceCommands(Traces traces, Rings rings) {
     private static final String SOURCES =
             "Supported trace sources and states (.=stopped, w=waiting, R=running) :\n";
@@ -186,7 +186,7 @@ record TraceCommands(Traces traces, Rings rings) {
         return trace.does(action, event) ? '+' : '-';
     }
 
-    /** One of several values, which are listed where none is named. */
+    /** A setting with a fixed set of values, which are listed if the command names none. */
     private record Setting<T>(String title, String refusal, List<T> values, T current) {
         static <E extends Enum<E>> Setting<E> of(String title, String refusal, E current) {
             return new Setting<>(

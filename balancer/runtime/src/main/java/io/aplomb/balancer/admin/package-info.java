@@ -1,7 +1,4 @@
-/**
- * The runtime socket: HAProxy's commands (management manual 9.3) as a function of a line, and the
- * socket that reads the lines.
- */
+/** The runtime API: HAProxy's commands (management guide 9.3), implemented as a function from command line to response, and the socket that serves them. */
 @NullMarked
 package io.aplomb.balancer.admin;
 

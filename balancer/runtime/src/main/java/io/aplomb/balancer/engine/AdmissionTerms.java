@@ -16,11 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All that a configuration decides once for a connection, before its first request. A reload moves
- * a kept connection to the new configuration only where this is the same. The rules are compared,
- * not run again: they count, and read rates that are past.
- */
+/** Settings that are evaluated once per connection, before its first request. A reload moves a keep-alive connection to the new configuration only if these are unchanged. The rules are compared rather than run again, because they update counters and read rates that have since changed. */
 final class AdmissionTerms {
 
     private record Greeting(
@@ -35,7 +31,7 @@ final class AdmissionTerms {
     private final TlsContexts tls;
     private final Greeting greeting;
 
-    /** As text without positions, since compiled expressions are equal only to themselves. */
+    /** The rules as text without source positions, because compiled expressions use identity equality. */
     private final List<String> rules = new ArrayList<>();
 
     private final List<PatternSet> patterns = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Commands of the runtime socket that reach the engine. Any thread but an event loop's. */
+/** Implementation of the runtime socket commands that act on the engine. Callable from any thread except an event loop. */
 record EngineControl(ProxyEngine engine, BiConsumer<FrontendRuntime, String> log)
         implements ProcessControl {
 

@@ -10,13 +10,7 @@ import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Clock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How an engine runs, beside its configuration.
- *
- * @param loops event loops, 0 for {@code nbthread} or else one per processor
- * @param services what sessions report to
- * @param surroundings stick tables and user lists
- */
+/** Engine options that are not part of the configuration file. @param loops the number of event loops; 0 uses {@code nbthread}, or else one per processor @param services the services that sessions report to @param surroundings the provider of stick tables and user lists */
 public record EngineOptions(
         int loops,
         Transport transport,
@@ -24,18 +18,18 @@ public record EngineOptions(
         SessionServices services,
         Surroundings surroundings) {
 
-    /** What rules can look up that is kept elsewhere. Called on event loops. */
+    /** Resources outside the engine that rules use. Called on event loops. */
     public interface Surroundings {
-        /** The stick table of that name in that configuration, or null. */
+        /** Returns the named stick table of a configuration, or null. */
         @Nullable TrackingTable table(RunningProxies proxies, String name);
 
-        /** The user lists of a configuration. */
+        /** Returns the user lists of a configuration. */
         UserLists userLists(ProxyConfig config);
 
-        /** Takes a line of the {@code debug} converter, without waiting. */
+        /** Accepts a line from the {@code debug} converter. Must not block. */
         default void debug(String sink, String line) {}
 
-        /** Writes a line of the level alert to a backend's log. */
+        /** Writes a line at level alert to a backend's log. */
         default void alert(BackendRuntime backend, String line) {}
     }
 }

@@ -19,25 +19,20 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The sessions of all event loops. A session belongs to its loop, so each loop is asked to look at
- * its own, a few at a time, and the caller waits; the loops share nothing for it.
- */
+/** Directory of the sessions of all event loops. Sessions are confined to their loop, so each loop scans its own in batches while the caller blocks. The loops share no state for this. */
 final class EngineSessions implements SessionDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineSessions.class);
 
-    /** Sessions looked at in one go before other work of the loop gets its turn. */
+    /** Number of sessions scanned before yielding to the loop's other work. */
     private static final int SESSIONS_PER_TURN = 256;
 
-    /** A loop that has not answered by then hangs; it is left out. */
+    /** A loop that has not responded within this time is considered hung and is skipped. */
     private static final long PATIENCE_MS = 5_000;
 
     private final Supplier<List<SessionContext>> contexts;
 
-    /**
-     * @param contexts one for each loop, of any configuration
-     */
+    /** Creates the directory. @param contexts supplies one context per loop, from any configuration */
     EngineSessions(Supplier<List<SessionContext>> contexts) {
         this.contexts = contexts;
     }
@@ -74,7 +69,7 @@ final class EngineSessions implements SessionDirectory {
         return rounds;
     }
 
-    /** One look at the sessions of one loop. Its fields but the result belong to the loop. */
+    /** One scan of the sessions of one loop. All fields except the result are confined to the loop. */
     private static final class Round implements Runnable {
         private final SessionContext context;
         private final Predicate<LiveSession> wanted;
@@ -98,7 +93,7 @@ final class EngineSessions implements SessionDirectory {
                     });
         }
 
-        /** Sessions that have ended since the start of the round have no view any more. */
+        /** Scans the next batch. Sessions that ended after the scan started have no view and are skipped. */
         @Override
         public void run() {
             int end = Math.min(sessions.size(), next + SESSIONS_PER_TURN);
@@ -131,16 +126,16 @@ final class EngineSessions implements SessionDirectory {
             }
         }
 
-        /** What was found; nothing of a loop that does not answer. */
+        /** Waits for the result, which is empty if the loop does not respond. */
         List<SessionView> await() {
             try {
                 return result.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                LOG.warn("loop {} does not tell its sessions", context.loop().index());
+                LOG.warn("loop {} did not report its sessions in time", context.loop().index());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException e) {
-                throw new IllegalStateException("a round is never completed by a failure", e);
+                throw new IllegalStateException("a session scan never completes exceptionally", e);
             }
             return List.of();
         }

@@ -31,10 +31,7 @@ import io.netty.channel.ChannelPipeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where connections of one bind line enter one configuration: limits of process, frontend and line
- * (manual {@code maxconn}, {@code rate-limit sessions}), and what handles them. Any thread.
- */
+/** Admission of the connections of one bind line in one configuration. Enforces the process, frontend and bind limits ({@code maxconn}, {@code rate-limit sessions}) and installs the channel handlers. Thread-safe. */
 final class FrontendDoor implements Admission, Entrance.Door {
 
     private static final long MS_PER_SECOND = 1_000;
@@ -48,9 +45,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
     private volatile Lineage<FrontendDoor> lineage = new Lineage<>(this);
     private volatile boolean wanted;
 
-    /**
-     * @param placeFreed called when a place became free for which connections wait
-     */
+    /** Creates the admission for one listener. @param placeFreed called when a connection slot is released while connections are waiting */
     FrontendDoor(
             ProcessDoor process,
             ListenerRuntime listener,
@@ -68,7 +63,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
         return listener.bind();
     }
 
-    /** Nobody listens for it any more; kept-alive connections end after their present request. */
+    /** Marks the listener closed. Keep-alive connections end after their current request. */
     void close() {
         listener.close();
     }
@@ -78,10 +73,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
         return lineage.newest().listener.isClosed();
     }
 
-    /**
-     * A reload: kept connections go there at their next request if it admits as this one does, and
-     * else end.
-     */
+    /** Handles a reload. Keep-alive connections move to the successor at their next request if its admission settings are the same; otherwise they end. */
     void replacedBy(FrontendDoor newer) {
         if (!isClosed() && newer.terms().areSameAs(terms())) {
             newer.lineage = lineage;
@@ -158,7 +150,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
         listener.gauge().decrement();
         frontend.openConnections().decrement();
         process.leave(overTls());
-        // After a reload, those who wait for this place do so at another door.
+        // After a reload, connections wait for this slot at the successor's admission.
         if (wanted || lineage.newest() != this || isClosed()) {
             wanted = false;
             placeFreed.run();
@@ -209,7 +201,8 @@ final class FrontendDoor implements Admission, Entrance.Door {
                         ? new ClientConnection(entrance, multiplexing(bind().protocol()))
                         : new TcpSession(entrance, FrontendDoor::toHttp));
         loop.adopt(connection);
-        if (options().nice() != 0) { // for the handshakes, before there is a stream
+        // Apply the priority to the handshakes, which run before a stream exists.
+        if (options().nice() != 0) {
             Task task = new Task(options().nice());
             loop.execute(() -> loop.runQueue().assign(connection, RunQueue.Kind.CLIENT_IO, task));
         }

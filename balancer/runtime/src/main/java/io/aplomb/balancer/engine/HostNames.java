@@ -25,26 +25,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The first addresses of servers that are configured by name, found before a configuration is taken
- * up (manual 5.2 "init-addr"), so that no event loop ever waits for a name server. Receivers of
- * logs only have to have one then.
- */
+/** Initial addresses of servers configured by host name (manual 5.2 "init-addr"). They are resolved before a configuration is applied, so that no event loop waits for DNS. Log destinations are only checked to be resolvable. */
 final class HostNames {
 
     private final Map<String, IpAddress> ofSystem = new HashMap<>();
 
-    /** By server line; those of which nobody knows an address yet are missing. */
+    /** Addresses by server line. Servers that are still unresolved have no entry. */
     private final IdentityHashMap<Server, EndpointSpec> places = new IdentityHashMap<>();
 
     private HostNames() {}
 
-    /**
-     * Looks all names up; blocks.
-     *
-     * @param former what runs now: servers whose names are watched stay where they are
-     * @throws ServerStartException for the first that is unknown
-     */
+    /** Resolves all names. Blocks. @param former the running configuration; servers managed by resolvers keep their current address @throws ServerStartException for the first name that cannot be resolved */
     static HostNames resolve(ProxyConfig config, @Nullable RunningProxies former, SavedStates saved)
             throws ServerStartException {
         HostNames names = new HostNames();
@@ -66,14 +57,14 @@ final class HostNames {
         return names;
     }
 
-    /** Of one server that comes at run time; null when it has to wait for one. */
+    /** Returns the initial address of a server added at run time, or null if it must wait for one. */
     static @Nullable EndpointSpec firstAddress(Server server) throws ServerStartException {
         HostNames names = new HostNames();
         names.add(server, null);
         return names.places.get(server);
     }
 
-    /** Everywhere the configuration logs to. */
+    /** Returns all log targets of the configuration. */
     static Set<LogTarget> logTargets(ProxyConfig config) {
         Set<LogTarget> targets = new LinkedHashSet<>(config.global().logTargets());
         for (Proxy proxy : config.proxies()) {
@@ -105,7 +96,7 @@ final class HostNames {
         }
     }
 
-    /** Takes over what name servers have said of a server's name. */
+    /** Keeps the address that resolvers found for a server. Returns false if there is none to keep. */
     private boolean stays(Server server, ServerRuntime before) {
         ServerName naming = server.naming();
         boolean watched =
@@ -167,7 +158,7 @@ final class HostNames {
         }
     }
 
-    /** Gives the servers their addresses; those without one wait in maintenance. */
+    /** Assigns the addresses to the servers, and puts unresolved servers into maintenance. */
     void applyTo(RunningProxies proxies) {
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {

@@ -15,16 +15,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What streams of one loop see of one configuration and of the process. The time is the loop's own,
- * which stands still for a round, so that the steps of a stream follow each other.
- */
+/** Environment of the streams of one event loop and configuration. It uses the loop's cached time, which is constant during one iteration, so that the timestamps of a stream stay in order. */
 final class LoopWorld implements StreamWorld {
 
     private static final long US_PER_MS = 1_000;
     private static final long NS_PER_US = 1_000;
 
-    /** How long one reading of the wall clock serves, with the monotonic clock added. */
+    /** How long a wall clock reading is extrapolated with the monotonic clock before it is refreshed. */
     private static final long WALL_CLOCK_TRUST_NS = 1_000_000_000;
 
     private final Loop loop;
@@ -36,7 +33,7 @@ final class LoopWorld implements StreamWorld {
     private long wallReadAtNs = Long.MIN_VALUE / 2;
     private long wallReadUs;
 
-    /** What is one for the whole process. */
+    /** State shared by the whole process. */
     record WholeProcess(
             Clock clock,
             ProcessVariables variables,

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import io.aplomb.balancer.state.Gauge;
 import org.jspecify.annotations.Nullable;
 
-/** The connections the process may have of a kind, and whether somebody waits for one. */
+/** Process-wide limit on one kind of connection, with a flag for waiting connections. Thread-safe. */
 final class Places {
 
     private final Gauge connections = new Gauge();
@@ -15,7 +15,7 @@ final class Places {
         return connections;
     }
 
-    /** 0 for none. */
+    /** Returns the limit, or 0 if unlimited. */
     int limit() {
         return limit;
     }
@@ -29,7 +29,7 @@ final class Places {
             return true;
         }
         wanted = true;
-        // A place may have become free before it was known that somebody waits.
+        // A slot may have been released before the waiter flag became visible.
         return connections.tryIncrement(limit);
     }
 
@@ -37,7 +37,7 @@ final class Places {
         connections.increment();
     }
 
-    /** Calls back when the last connection has ended, at once if there is none. */
+    /** Runs the action when the last connection ends, or immediately if there is none. */
     void whenEmpty(Runnable action) {
         whenEmpty = action;
         checkEmpty();
@@ -50,7 +50,7 @@ final class Places {
         }
     }
 
-    /** Gives a place back; true when somebody waited for one. */
+    /** Releases a slot. Returns true if a connection was waiting for one. */
     boolean giveBack() {
         connections.decrement();
         checkEmpty();

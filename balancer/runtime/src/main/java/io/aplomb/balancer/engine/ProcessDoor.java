@@ -10,17 +10,10 @@ import io.aplomb.balancer.transport.Pipes;
 import io.aplomb.base.Clock;
 import io.aplomb.linux.ResourceLimit;
 
-/**
- * The limits of the whole process that every client's connection passes (manual 3.2: {@code
- * maxconn}, {@code maxconnrate}, {@code maxsessrate}, {@code maxsslconn}, {@code maxsslrate}).
- * Outlives reloads, which change the limits. Any thread.
- *
- * <p>Connections to servers over TLS count for {@code maxsslconn} and are let through all the same:
- * refusing them would fail requests that were accepted already.
- */
+/** Process-wide admission limits for client connections (manual 3.2: {@code maxconn}, {@code maxconnrate}, {@code maxsessrate}, {@code maxsslconn}, {@code maxsslrate}). Survives reloads, which update the limits. Thread-safe. <p>TLS connections to servers count toward {@code maxsslconn} but are never refused, because that would fail requests that were already accepted. */
 final class ProcessDoor implements ProcessLoad {
 
-    /** What half of a usual limit of descriptors allows. */
+    /** About half of a typical file descriptor limit. */
     private static final int DEFAULT_MAX_CONN = 500_000;
 
     private static final long NS_PER_MS = 1_000_000;
@@ -34,9 +27,7 @@ final class ProcessDoor implements ProcessLoad {
     private final RateLimit sessionRate = new RateLimit();
     private final RateLimit tlsRate = new RateLimit();
 
-    /**
-     * @param placeFreed called when a place became free for which connections wait
-     */
+    /** Creates the admission. @param placeFreed called when a connection slot is released while connections are waiting */
     ProcessDoor(GlobalSettings global, Clock clock, Loops loops, Runnable placeFreed) {
         this.loops = loops;
         this.clock = clock;
@@ -44,7 +35,7 @@ final class ProcessDoor implements ProcessLoad {
         use(global);
     }
 
-    /** Concurrent connections a configuration allows the process. */
+    /** Returns the number of concurrent connections that a configuration allows. */
     static int maxConn(GlobalSettings global) {
         if (global.maxConn() > 0) {
             return global.maxConn();
@@ -59,7 +50,7 @@ final class ProcessDoor implements ProcessLoad {
         return Math.min(hard, global.process().limits().wanted(hard, global.maxConn()));
     }
 
-    /** The limits of a configuration. */
+    /** Applies the limits of a configuration. */
     void use(GlobalSettings global) {
         all.limit(maxConn(global));
         loops.configure(global.tuning().kernel(), maxConn(global));
@@ -75,12 +66,12 @@ final class ProcessDoor implements ProcessLoad {
         return loops.pipes();
     }
 
-    /** The places of all connections. */
+    /** Returns the slots shared by all connections. */
     Places all() {
         return all;
     }
 
-    /** Takes a place for one more client, if there is one; otherwise who asks is told of one. */
+    /** Tries to acquire a slot for a client. After a failure, the next release triggers the callback. */
     boolean tryTake(boolean overTls) {
         if (!all.tryTake()) {
             return false;
@@ -92,7 +83,7 @@ final class ProcessDoor implements ProcessLoad {
         return true;
     }
 
-    /** A connection is here without having asked, as a reload moved it. */
+    /** Acquires a slot regardless of the limit, for a connection moved by a reload. */
     void take(boolean overTls) {
         all.take();
         if (overTls) {
@@ -100,7 +91,7 @@ final class ProcessDoor implements ProcessLoad {
         }
     }
 
-    /** Gives a place back. */
+    /** Releases a slot. */
     void leave(boolean overTls) {
         if (overTls) {
             release(tls);
@@ -114,11 +105,7 @@ final class ProcessDoor implements ProcessLoad {
         }
     }
 
-    /**
-     * Counts a client who has a place, by all rates or none.
-     *
-     * @return 0 when it was counted, else after how many milliseconds to ask again
-     */
+    /** Counts a client that holds a slot against all rate limits, or against none if one is exceeded. @return 0 if it was counted, otherwise the delay in milliseconds before retrying */
     synchronized long count(boolean overTls) {
         boolean limited = connectionRate.limit() > 0 || sessionRate.limit() > 0;
         if (!limited && !overTls) {
@@ -140,12 +127,12 @@ final class ProcessDoor implements ProcessLoad {
         return 0;
     }
 
-    /** A connection to a server speaks TLS. */
+    /** Records that a TLS connection to a server has opened. */
     void tlsOpened() {
         tls.take();
     }
 
-    /** It has ended. */
+    /** Records that a TLS connection to a server has closed. */
     void tlsClosed() {
         release(tls);
     }

@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The program as expressions of one configuration see it from one loop. */
+/** Process information exposed to the expressions of one configuration on one event loop. */
 final class ProgramFacts implements ProcessFacts {
 
     private static final String HOST_NAME = readHostName();
@@ -77,7 +77,7 @@ final class ProgramFacts implements ProcessFacts {
     @Override
     public @Nullable String environment(String name) {
         String value = config.environment().get(name);
-        // Inherited values are Unicode, those of setenv are octets already.
+        // Inherited values are Unicode; values from setenv are already byte strings.
         return value == null ? null : Octets.encodeUtf8(Octets.decodeUtf8(value));
     }
 }

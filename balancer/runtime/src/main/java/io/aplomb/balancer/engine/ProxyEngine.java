@@ -53,20 +53,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/**
- * The running data path: event loops, listening sockets, and the configuration in force.
- *
- * <p>Control methods may be called from any thread but an event loop's; they are serialized.
- */
+/** The running data path: event loops, listening sockets and the active configuration. <p>Control methods are serialized and may be called from any thread except an event loop. */
 public final class ProxyEngine {
 
-    /** A loop that does not get to a task in this time does not serve clients in time either. */
+    /** A loop that cannot run a task within this time is not serving clients promptly either. */
     private static final long LOOP_PATIENCE_MS = 500;
 
-    /**
-     * For a connection that a reload shuts out: a busy client learns of its end by a response,
-     * which no request can cross.
-     */
+    /** Grace period for a connection that a reload cannot migrate. It lets a busy client learn of the close from a response, so that no request races with the close. */
     private static final long LAST_REQUEST_MS = 5_000;
 
     private final EngineOptions options;
@@ -76,48 +69,43 @@ public final class ProxyEngine {
     private final List<Map<Class<?>, Object>> loopLocals = new ArrayList<>();
     private final Map<ListenKey, Listener> listeners = new LinkedHashMap<>();
 
-    /** Those of {@link #listenAlways}. */
+    /** Listeners opened by {@link #listenAlways}. */
     private final List<Listener> always = new ArrayList<>();
 
     private final ReloadMarks reloadMarks = new ReloadMarks();
 
     private volatile boolean draining;
 
-    /** What the {@code stopping} sample says: also during {@code grace}. */
+    /** Value of the {@code stopping} sample fetch; also true during {@code grace}. */
     private volatile boolean stopping;
 
-    /** Whether every response ends its connection. */
+    /** Whether every response closes its connection. */
     private volatile boolean closing;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile Generation current;
 
-    /** The values of {@link #listeners}, for loops, which must not wait for a lock. */
+    /** Copy of the values of {@link #listeners} for the event loops, which must not block on a lock. */
     private volatile List<Listener> open = List.of();
 
-    /**
-     * A configuration with what was made ready for it.
-     *
-     * @param tls its certificates
-     * @param services who else listens: the runtime sockets
-     */
+    /** A configuration with its prepared resources. @param tls the certificates @param services listeners other than frontends, such as the runtime sockets */
     public record Plan(ProxyConfig config, TlsContexts tls, List<Service> services) {
         public Plan {
             services = List.copyOf(services);
         }
     }
 
-    /** An address that is no frontend's, and who takes its connections. */
+    /** A listening address that belongs to no frontend, and the admission for its connections. */
     public record Service(Bind bind, Admission admission) {}
 
-    /** One configuration with what was made of it. */
+    /** One configuration and the runtime objects built from it. */
     private record Generation(
             RunningProxies proxies,
             List<SessionContext> contexts,
             Map<ListenKey, FrontendDoor> doors,
             Map<ListenKey, Service> services) {
 
-        /** Every address with its bind line and who takes its connections. */
+        /** Returns every listening address with its bind line and admission. */
         Map<ListenKey, Service> addresses() {
             Map<ListenKey, Service> all = new LinkedHashMap<>();
             doors.forEach((key, door) -> all.put(key, new Service(door.bind(), door)));
@@ -155,16 +143,12 @@ public final class ProxyEngine {
         }
     }
 
-    /**
-     * Binds all addresses; connections wait until {@link #begin}.
-     *
-     * @throws BindFailure for the first address that cannot be listened on; nothing runs then
-     */
+    /** Binds all addresses. Connections are not accepted until {@link #begin}. @throws BindFailure for the first address that cannot be bound; nothing is left running */
     public static ProxyEngine start(Plan plan, EngineOptions options) throws BindFailure {
         return start(plan, options, InheritedSockets.none());
     }
 
-    /** The same with the sockets of a former process, as far as they fit. */
+    /** Binds all addresses, reusing matching sockets of a previous process. */
     static ProxyEngine start(Plan plan, EngineOptions options, InheritedSockets inherited)
             throws BindFailure {
         ProxyEngine engine = new ProxyEngine(plan, options);
@@ -178,16 +162,12 @@ public final class ProxyEngine {
         return engine;
     }
 
-    /** Begins to serve. */
+    /** Starts accepting connections. */
     public synchronized void begin() {
         listeners.values().forEach(Listener::begin);
     }
 
-    /**
-     * Listens at once on an address that no reload changes, until the very end.
-     *
-     * @throws BindFailure when it cannot be had
-     */
+    /** Starts listening immediately on an address that stays open across reloads until the engine stops. @throws BindFailure if the address cannot be bound */
     public synchronized void listenAlways(Service service) throws BindFailure {
         Listener listener =
                 loops.listeners()
@@ -202,7 +182,7 @@ public final class ProxyEngine {
         always.add(listener);
     }
 
-    /** What runs now. */
+    /** Returns the proxies of the active configuration. */
     public RunningProxies proxies() {
         return current.proxies();
     }
@@ -211,12 +191,12 @@ public final class ProxyEngine {
         return process.variables();
     }
 
-    /** The sessions that run now, those of former configurations included. */
+    /** Returns the current sessions, including those of previous configurations. */
     public SessionDirectory sessions() {
         return new EngineSessions(() -> current.contexts());
     }
 
-    /** A number for a session that is no stream: no other session or request has it. */
+    /** Returns a number for a session that is not a stream, unique among all sessions and requests. */
     public long nextSessionNumber() {
         return process.requests().getAndIncrement();
     }
@@ -225,54 +205,47 @@ public final class ProxyEngine {
         return loops;
     }
 
-    /** Event loops at work. */
+    /** Returns the number of event loops. */
     public int loopCount() {
         return loops.all().size();
     }
 
-    /** Connections of the whole process. */
+    /** Returns the process-wide connection limit. */
     public int maxConn() {
         return processDoor.maxConnections();
     }
 
-    /** What the process has taken on. */
+    /** Returns the process-wide limits and load counters. */
     public ProcessLoad load() {
         return processDoor;
     }
 
-    /** Whether loops answer and listeners are bound. */
+    /** Reports how many loops respond and how many listeners are bound. */
     Liveness liveness() {
         List<Listener> wanted = open;
         int bound = (int) wanted.stream().filter(Listener::isBound).count();
         return new Liveness(loopCount(), loops.answering(LOOP_PATIENCE_MS), wanted.size(), bound);
     }
 
-    /** Changes the limit of the whole process until the next reload. */
+    /** Changes the process-wide connection limit until the next reload. */
     public void maxConn(int limit) {
         processDoor.all().limit(limit);
         resumeAccepting();
     }
 
-    /** Where a frontend listens, in the order of its bind lines. */
+    /** Returns the listening addresses of a frontend, in the order of its bind lines. */
     public synchronized List<SocketAddress> addresses(String frontendName) {
         FrontendRuntime frontend =
                 Check.present(current.proxies().frontend(frontendName), frontendName);
         return listenersOf(frontend).stream().map(Listener::localAddress).toList();
     }
 
-    /**
-     * Replaces the configuration, wholly or not at all: new addresses are bound first, then all
-     * loops use the new one; requests in flight end on the old one.
-     *
-     * @param adopted called when nothing can fail any more and before the first connection finds
-     *     the new configuration
-     * @throws BindFailure when a new address cannot be bound; the old configuration stays in force
-     */
+    /** Replaces the configuration atomically. New addresses are bound first, and then all loops switch over. In-flight requests finish on the old configuration. @param adopted called once the reload can no longer fail, before any connection uses the new configuration @throws BindFailure if a new address cannot be bound; the old configuration stays active */
     public void reload(Plan plan, Consumer<RunningProxies> adopted) throws BindFailure {
         reload(plan, InheritedSockets.none(), adopted);
     }
 
-    /** The lines of a plan that nothing listens for yet. */
+    /** Returns the bind lines of a plan that have no listener yet. */
     synchronized List<Bind> newBinds(Plan plan) {
         List<Bind> binds = new ArrayList<>();
         for (Proxy proxy : plan.config().proxies()) {
@@ -285,10 +258,10 @@ public final class ProxyEngine {
         return binds;
     }
 
-    /** A reload with sockets that were bound elsewhere, as far as they fit. */
+    /** Reloads, using matching sockets that were bound elsewhere. */
     synchronized void reload(Plan plan, InheritedSockets bound, Consumer<RunningProxies> adopted)
             throws BindFailure {
-        Check.state(!draining, "a program that ends takes no configuration up");
+        Check.state(!draining, "cannot reload while shutting down");
         Generation next = generation(plan);
         Map<ListenKey, Listener> opened = bind(next, bound);
         boolean done = false;
@@ -339,7 +312,7 @@ public final class ProxyEngine {
         endLeftovers(old.proxies());
     }
 
-    /** Bounds what a former configuration still serves; manual 3.1 "hard-stop-after". */
+    /** Limits how long sessions of the previous configuration may continue (manual 3.1 "hard-stop-after"). */
     private void endLeftovers(RunningProxies former) {
         long serial = former.serial();
         long hardStopMs = former.config().global().hardStopAfterMs();
@@ -368,7 +341,7 @@ public final class ProxyEngine {
         }
     }
 
-    /** Whether that configuration is the last one that may serve it. */
+    /** Returns whether the session cannot migrate beyond the configuration with this serial number. */
     private static boolean isShutOut(LiveSession session, long serial) {
         Entrance last = session.entrance().newest();
         return last.isClosed() && last.session().proxies().serial() == serial;
@@ -382,7 +355,7 @@ public final class ProxyEngine {
                         .schedule(() -> eachSession(action), delayMs, TimeUnit.MILLISECONDS);
     }
 
-    /** Manual 3.1 "mworker-max-reloads". */
+    /** Aborts sessions that have outlived too many reloads (manual 3.1 "mworker-max-reloads"). */
     private void cutOutdated(long firstNew) {
         long oldestKept =
                 reloadMarks.reloaded(
@@ -397,7 +370,7 @@ public final class ProxyEngine {
         }
     }
 
-    /** {@code set-var} in {@code global}. */
+    /** Applies the {@code set-var} lines of the {@code global} section. */
     private static void setVariables(Generation generation) {
         List<HttpAction.SetVariable> variables =
                 generation.proxies().config().global().processVariables();
@@ -407,7 +380,7 @@ public final class ProxyEngine {
         }
     }
 
-    /** {@code set var} of the runtime socket. */
+    /** Runs the runtime socket's {@code set var} command. */
     void set(HttpAction.SetVariable variable) {
         SessionContext context = current.contexts().getFirst();
         context.loop()
@@ -440,19 +413,14 @@ public final class ProxyEngine {
         }
     }
 
-    /** Idle connections to servers of a former configuration are of no more use. */
+    /** Closes the idle server connections of a previous configuration, which can no longer be reused. */
     private static void closeIdleServers(Generation old) {
         for (BackendRuntime backend : old.proxies().backends()) {
             backend.servers().forEach(ServerPool::closeIdle);
         }
     }
 
-    /**
-     * Stops listening, lets every request and session end, then stops ({@code SIGUSR1}). Returns at
-     * once; see {@link #awaitEnd}.
-     *
-     * @param hardStopAfterMs what has not ended by then is cut; 0 for no limit
-     */
+    /** Stops listening, lets all requests and sessions finish, then stops ({@code SIGUSR1}). Returns immediately; see {@link #awaitEnd}. @param hardStopAfterMs the delay after which remaining sessions are aborted; 0 for no limit */
     public synchronized void drain(long hardStopAfterMs) {
         if (draining) {
             return;
@@ -473,12 +441,12 @@ public final class ProxyEngine {
         }
     }
 
-    /** A soft stop will come; until then all goes on ({@code grace}). */
+    /** Signals an upcoming soft stop. Service continues until then ({@code grace}). */
     void announceStop() {
         stopping = true;
     }
 
-    /** Manual 3.1 "close-spread-time". */
+    /** Closes keep-alive connections (manual 3.1 "close-spread-time"). */
     private void endKeptConnections() {
         long spreadMs = proxies().config().global().process().lifecycle().closeSpreadMs();
         if (spreadMs == 0) {
@@ -488,7 +456,7 @@ public final class ProxyEngine {
             for (SessionContext context : current.contexts()) {
                 Loop loop = context.loop();
                 loop.execute(() -> LiveSessions.of(context).endWithin(spreadMs, loop));
-                // For those that were still shaking hands.
+                // Covers connections that were still in their handshake.
                 var _ =
                         loop.executor()
                                 .schedule(() -> closing = true, spreadMs, TimeUnit.MILLISECONDS);
@@ -496,12 +464,12 @@ public final class ProxyEngine {
         }
     }
 
-    /** Copies of all listening sockets for a process that takes over; the caller closes them. */
+    /** Duplicates all listening sockets for a successor process. The caller must close the copies. */
     synchronized List<Integer> copyListeningSockets() throws IOException {
         return SocketTransfer.copies(open);
     }
 
-    /** Ends at once. */
+    /** Stops immediately, aborting all sessions. */
     public synchronized void stop() {
         if (ended.getCount() == 0) {
             return;
@@ -523,7 +491,7 @@ public final class ProxyEngine {
         listeners.clear();
     }
 
-    /** Ends every session that is served by that server, and its idle connections. */
+    /** Terminates all sessions on a server and closes its idle connections. */
     public void shutDownSessions(ServerRuntime server, ErrorKind reason) {
         eachSession(session -> session.shutDownIfOn(server, reason));
         closeIdle(server);
@@ -540,7 +508,7 @@ public final class ProxyEngine {
         listenersOf(frontend).forEach(Listener::pause);
     }
 
-    /** Ends a {@link #pause}, unless one of the ports has been taken meanwhile. */
+    /** Ends a {@link #pause}. Returns false if one of the ports has been taken in the meantime. */
     public synchronized boolean unpause(FrontendRuntime frontend) {
         boolean all = true;
         for (Listener listener : listenersOf(frontend)) {
@@ -552,7 +520,7 @@ public final class ProxyEngine {
         return all;
     }
 
-    /** Stops listening for good ({@code shutdown frontend}); its connections stay. */
+    /** Stops listening permanently ({@code shutdown frontend}). Established connections continue. */
     public synchronized void shutDown(FrontendRuntime frontend) {
         frontend.state(FrontendRuntime.State.STOPPED);
         for (Bind bind : frontend.part().binds()) {
@@ -655,7 +623,7 @@ public final class ProxyEngine {
         return doors;
     }
 
-    /** Opens what is not open yet; nothing of it accepts, and unix sockets have their paths. */
+    /** Opens the listeners that are not open yet and publishes unix socket paths. None accepts connections yet. */
     private Map<ListenKey, Listener> bind(Generation next, InheritedSockets inherited)
             throws BindFailure {
         Map<ListenKey, Listener> opened = new LinkedHashMap<>();
@@ -698,7 +666,7 @@ public final class ProxyEngine {
     }
 
     private void resumeAccepting() {
-        // The loops ask each listener's admission again; those without a place go on waiting.
+        // The loops retry each listener's admission; listeners without a free slot keep waiting.
         open.forEach(Listener::resume);
     }
 }

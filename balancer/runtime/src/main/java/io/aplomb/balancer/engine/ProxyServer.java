@@ -24,12 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A load balancer that runs: the engine that carries traffic, and around it health checks, logs,
- * stick tables, statistics and the runtime sockets.
- *
- * <p>Control methods may be called from any thread but an event loop's.
- */
+/** A running load balancer: the engine that carries traffic, plus health checks, logs, stick tables, statistics and runtime sockets. <p>Control methods may be called from any thread except an event loop. */
 public final class ProxyServer {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -62,18 +57,13 @@ public final class ProxyServer {
         this.ticking = housekeeping.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    /**
-     * Loads certificates, binds every address, begins to check and to serve.
-     *
-     * @throws ServerStartException when a certificate or an address cannot be had; nothing runs
-     *     then
-     */
+    /** Loads certificates, binds every address, and starts health checks and service. @throws ServerStartException if a certificate or address is unavailable; nothing is left running */
     public static ProxyServer start(ProxyConfig config, ServerOptions options, Clock clock)
             throws ServerStartException {
         return start(config, options, clock, InheritedSockets.none());
     }
 
-    /** The same with the listening sockets of a former process ({@code -x}), as far as they fit. */
+    /** Starts the server, reusing matching listening sockets of a previous process ({@code -x}). */
     public static ProxyServer start(
             ProxyConfig config, ServerOptions options, Clock clock, InheritedSockets inherited)
             throws ServerStartException {
@@ -106,16 +96,12 @@ public final class ProxyServer {
         }
     }
 
-    /** The data path, for what shows or steers it. */
+    /** Returns the data path, for monitoring and control. */
     public ProxyEngine engine() {
         return engine;
     }
 
-    /**
-     * Opens the master socket ({@code -S}), which no reload changes.
-     *
-     * @throws ServerStartException when its address cannot be had
-     */
+    /** Opens the master socket ({@code -S}), which reloads do not affect. @throws ServerStartException if its address cannot be bound */
     public void listenForMaster(StatsSocket socket, MasterControl control)
             throws ServerStartException {
         try {
@@ -125,49 +111,33 @@ public final class ProxyServer {
         }
     }
 
-    /** What was said of the configuration in force, for {@code show startup-logs}. */
+    /** Sets the messages about the active configuration that {@code show startup-logs} prints. */
     public void startupLogs(String lines) {
         services.commands().startupLogs(lines);
     }
 
-    /** All figures of this moment. */
+    /** Returns a snapshot of all statistics. */
     public StatsSnapshot statistics() {
         return services.reader().read(engine.proxies());
     }
 
-    /**
-     * Has a command of the runtime sockets carried out, with all rights.
-     *
-     * @return its answer, without line ends around it; for those that only change something empty,
-     *     or why not
-     */
+    /** Runs a runtime socket command at the admin level. @return the response without surrounding whitespace; commands that only change state return an empty string or an error message */
     public String command(String line) {
         return services.commands()
                 .run(line, new CommandSession(StatsSocket.Level.ADMIN, 0))
                 .strip();
     }
 
-    /**
-     * Swaps a new configuration in, wholly or not at all: names, certificates, stick tables and
-     * listening sockets are made ready beside those in use, and only when all of them are there is
-     * any of them used. Connections in flight end on the old configuration; health, counters and
-     * stick tables of what keeps its name go on.
-     *
-     * @throws ServerStartException when it cannot be had: the running one stays as it was
-     */
+    /** Replaces the configuration atomically. Addresses, certificates, stick tables and listening sockets are prepared alongside those in use, and none is activated until all are ready. Established connections finish on the old configuration. Health, counters and stick tables carry over by name. @throws ServerStartException if preparation fails; the running configuration is unchanged */
     public void reload(ProxyConfig next) throws ServerStartException {
         reload(next, _ -> InheritedSockets.none());
     }
 
-    /**
-     * The same for a process that may not bind every address.
-     *
-     * @param binder is asked for the sockets of new lines; what it leaves out is bound here
-     */
+    /** Reloads in a process that lacks the privileges to bind some addresses. @param binder supplies sockets for new bind lines; this process binds any that it omits */
     public synchronized void reload(ProxyConfig next, Function<List<Bind>, InheritedSockets> binder)
             throws ServerStartException {
         if (ending) {
-            throw new ServerStartException(null, "the program is ending");
+            throw new ServerStartException(null, "the process is shutting down");
         }
         SavedStates saved = SavedStates.read(next, engine.proxies().backends(), services.nowMs());
         HostNames names = HostNames.resolve(next, engine.proxies(), saved);
@@ -199,7 +169,7 @@ public final class ProxyServer {
         services.logAs(next);
     }
 
-    /** Stops accepting, after {@code grace}, and ends with the last connection; returns at once. */
+    /** Stops accepting after {@code grace}, and stops when the last connection ends. Returns immediately. */
     public synchronized void drain() {
         if (ending) {
             return;
@@ -223,7 +193,7 @@ public final class ProxyServer {
         services.handOverTables();
     }
 
-    /** Ends now. */
+    /** Stops immediately. */
     public synchronized void stop() {
         if (grace != null) {
             grace.cancel(false);
@@ -235,7 +205,7 @@ public final class ProxyServer {
         services.leavePeers();
     }
 
-    /** Waits for the end, then lets go of the rest. */
+    /** Waits for the engine to stop, then releases the remaining resources. */
     public void awaitEnd() throws InterruptedException {
         engine.awaitEnd();
         ticking.cancel(false);
@@ -250,11 +220,7 @@ public final class ProxyServer {
         services.lookAtRequests(proxies);
     }
 
-    /**
-     * Reads all files of TLS and starts nothing.
-     *
-     * @throws ServerStartException for the first that cannot be used
-     */
+    /** Loads all TLS files without starting anything. @throws ServerStartException for the first file that cannot be used */
     public static void checkCertificates(ProxyConfig config) throws ServerStartException {
         var _ = tlsOf(config);
     }

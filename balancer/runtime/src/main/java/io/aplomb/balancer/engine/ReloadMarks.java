@@ -3,16 +3,12 @@ package io.aplomb.balancer.engine;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Tells by its number how many reloads a session has outlived. For one thread at a time. */
+/** Record of the session numbers at recent reloads, which shows how many reloads a session has outlived. Not thread-safe. */
 final class ReloadMarks {
-    /** The first number after each of the last reloads, as many as a session may outlive. */
+    /** The first session number after each recent reload, for as many reloads as a session may outlive. */
     private final Deque<Long> marks = new ArrayDeque<>();
 
-    /**
-     * Notes a reload, and returns the number of the oldest session that may stay.
-     *
-     * @param maxReloads -1 for any number
-     */
+    /** Records a reload and returns the number of the oldest session that may continue. @param maxReloads the limit, or -1 if unlimited */
     long reloaded(long nextNumber, int maxReloads) {
         if (maxReloads < 0) {
             marks.clear();

@@ -3,11 +3,5 @@ package io.aplomb.balancer.engine;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.balancer.transport.Transport;
 
-/**
- * What the command line adds to a configuration.
- *
- * @param loops event loops, 0 for {@code nbthread} or else one per processor
- * @param version shown in statistics and by the runtime socket
- * @param news is told what happens to servers and requests
- */
+/** Options that the command line adds to a configuration. @param loops the number of event loops; 0 uses {@code nbthread}, or else one per processor @param version the version shown in statistics and by the runtime socket @param news receives server and request events */
 public record ServerOptions(int loops, Transport transport, String version, EventSink news) {}

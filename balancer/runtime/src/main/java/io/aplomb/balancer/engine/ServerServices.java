@@ -78,7 +78,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What surrounds the engine and outlives a reload: logs, stick tables, statistics. Any thread. */
+/** Services around the engine that survive reloads: logs, stick tables and statistics. Thread-safe. */
 final class ServerServices
         implements SessionServices,
                 EngineOptions.Surroundings,
@@ -151,33 +151,33 @@ final class ServerServices
                 ZoneId.systemDefault());
     }
 
-    /** Takes stick tables up; nothing here can fail. */
+    /** Activates prepared stick tables. Cannot fail. */
     void use(Map<String, StickTable> prepared) {
         tables.use(prepared);
     }
 
-    /** Keeps the tables in use together with those of other machines. */
+    /** Synchronizes the active stick tables with the configured peers. */
     void joinPeers(ProxyConfig config, LoadedTlsContexts certificates) {
         peers.use(config, tables.all(), certificates);
     }
 
-    /** What {@code log-forward} sections take in. */
+    /** Returns the receiver for {@code log-forward} sections. */
     LogIntake intake() {
         return intake;
     }
 
-    /** Takes up what a configuration does with lines; nothing here can fail. */
+    /** Activates the rings and log forwarding of a configuration. Cannot fail. */
     void use(LogServices services, LoadedTlsContexts certificates) {
         logs.rings().use(services.allRings(), certificates::blocking);
         intake.use(services.forwards());
     }
 
-    /** Logs as a configuration says; ends what only the former one logged to, which may wait. */
+    /** Applies the log settings of a configuration and closes targets that are no longer used. May block. */
     void logAs(ProxyConfig config) {
         logs.use(identity(config), HostNames.logTargets(config));
     }
 
-    /** The stick tables a configuration will have. */
+    /** Prepares the stick tables of a configuration. */
     Map<String, StickTable> tablesFor(ProxyConfig config) {
         return tables.prepared(config);
     }
@@ -186,7 +186,7 @@ final class ServerServices
         return new EngineOptions(options.loops(), options.transport(), clock, this, this);
     }
 
-    /** Who listens beside the frontends of a configuration. */
+    /** Returns the listeners of a configuration that are not frontends. */
     List<ProxyEngine.Service> listeners(ProxyConfig config, LoadedTlsContexts certificates) {
         List<ProxyEngine.Service> all = new ArrayList<>(runtimeSockets(config.global()));
         for (PeersSection section : config.peers().values()) {
@@ -220,7 +220,7 @@ final class ServerServices
                 .toList();
     }
 
-    /** The engine is there, and nobody is served yet. */
+    /** Connects the services to the engine, before it accepts connections. */
     void attach(ProxyEngine running) {
         engine = running;
         running.loops()
@@ -249,7 +249,7 @@ final class ServerServices
         return started;
     }
 
-    /** Certificates that commands change from now on, and renewed files. */
+    /** Activates the certificates that runtime commands, renewals and the file watcher update. */
     void useCertificates(ProxyConfig config, LoadedTlsContexts loaded) {
         tls = loaded;
         FileWatch former = certificateFiles;
@@ -264,7 +264,7 @@ final class ServerServices
         return Check.present(tls, "certificates");
     }
 
-    /** Looks up the names of the servers that run now, and no others. */
+    /** Restarts name resolution for exactly the current servers. */
     @Override
     public synchronized void watchNames() {
         if (stopping) {
@@ -295,7 +295,7 @@ final class ServerServices
         return Check.present(names, "watched names").figures();
     }
 
-    /** What the runtime sockets do, for whoever may do everything. */
+    /** Returns the interpreter of runtime socket commands. */
     RuntimeCommands commands() {
         return Check.present(commands, "runtime commands");
     }
@@ -376,12 +376,12 @@ final class ServerServices
         logs.log(running().proxies().config().global().logTargets(), WARNING_LEVEL, wallUs(), line);
     }
 
-    /** Once a second: what became of requests since. */
+    /** Emits events for the request outcomes since the last call. Called once a second. */
     void lookAtRequests(RunningProxies proxies) {
         requestNews.look(proxies.backends(), nowMs());
     }
 
-    /** A line about each proxy, for its own log targets. */
+    /** Logs one line about each proxy to that proxy's log targets. */
     void announce(ProxyConfig config, String format, int level) {
         for (Proxy proxy : config.proxies()) {
             logs.log(proxy.log(), level, wallUs(), format.formatted(proxy.name()));
@@ -402,12 +402,12 @@ final class ServerServices
         }
     }
 
-    /** Nothing listens any more: who follows on this machine gets the stick tables. */
+    /** Sends the stick tables to the successor process on this machine, after all listeners have closed. */
     void handOverTables() {
         peers.handOver();
     }
 
-    /** Hangs up on other machines, once the tables are handed over if they are to be. */
+    /** Disconnects from the peers, after any pending table handover. */
     void leavePeers() {
         peers.close();
     }
@@ -470,7 +470,7 @@ final class ServerServices
         return reply(answer, stream, mayKeep);
     }
 
-    /** The octets, null when they are not all there. */
+    /** Returns the complete payload, or null if part of it is missing. */
     private static byte @Nullable [] whole(@Nullable Payload payload) {
         return payload == null
                         || !payload.complete()
@@ -510,7 +510,7 @@ final class ServerServices
                 prefersV4,
                 address -> {
                     if (address == null && names != asked) {
-                        // A reload has cut the question short.
+                        // A reload cancelled the query.
                         lookUp(section, host, prefersV4, then);
                     } else {
                         then.accept(address);
@@ -519,14 +519,14 @@ final class ServerServices
     }
 
     SnapshotReader reader() {
-        return new SnapshotReader(clock, Check.present(figures, "figures of the process"));
+        return new SnapshotReader(clock, Check.present(figures, "process statistics"));
     }
 
     private ProxyEngine running() {
         return Check.present(engine, "running engine");
     }
 
-    // ServerControl: what the statistics page and the runtime sockets ask for
+    // ServerControl: operations requested by the statistics page and the runtime sockets
 
     @Override
     public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
@@ -557,7 +557,7 @@ final class ServerServices
         return clock.wallMs() * US_PER_MS;
     }
 
-    /** Where the health of servers is heard. */
+    /** Receiver of server health events. */
     private final class Events implements HealthEvents {
 
         private final ProxyEngine running;

@@ -3,7 +3,7 @@ package io.aplomb.balancer.engine;
 import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
-/** A valid configuration that cannot be served on this machine now. */
+/** Failure to run a valid configuration because a resource is unavailable on this machine. */
 public final class ServerStartException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ public final class ServerStartException extends Exception {
         this.position = position;
     }
 
-    /** The line of the configuration that asks for what cannot be had, when there is one. */
+    /** Returns the configuration line that requires the unavailable resource, if known. */
     public @Nullable SourcePosition position() {
         return position;
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The stick tables of the process; a reload keeps what they hold. Any thread. */
+/** Registry of the process's stick tables, whose contents survive reloads. Thread-safe. */
 final class Tables {
 
     private final LongSupplier monotonicMs;
@@ -21,7 +21,7 @@ final class Tables {
         this.monotonicMs = monotonicMs;
     }
 
-    /** The tables a configuration will have; nothing changes until {@link #use}. */
+    /** Returns the tables for a configuration. They take effect only with {@link #use}. */
     Map<String, StickTable> prepared(ProxyConfig config) {
         Map<String, StickTable> next = new HashMap<>();
         for (Proxy proxy : config.proxies()) {
@@ -36,7 +36,7 @@ final class Tables {
         return Map.copyOf(next);
     }
 
-    /** Takes up what {@link #prepared} gave. */
+    /** Activates the tables returned by {@link #prepared}. */
     void use(Map<String, StickTable> prepared) {
         Map<String, StickTable> former = byName;
         prepared.forEach(

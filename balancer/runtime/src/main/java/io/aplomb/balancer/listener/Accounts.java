@@ -8,20 +8,20 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/** Books the bytes of a stream on its frontend, backend and server, in steps for long ones. */
+/** Accounting of a stream's bytes on its frontend, backend and server, incrementally for long streams. Confined to one event loop. */
 public final class Accounts {
 
     private long bookedIn;
     private long bookedOut;
 
-    /** Bytes have passed: with {@code option contstats} they show before the stream ends. */
+    /** Updates the counters during a transfer, if {@code option contstats} is set. */
     public void progress(Stream stream) {
         if (stream.frontendConfig().http().continuousStats()) {
             book(stream);
         }
     }
 
-    /** Books what came since the last time; counters never go back. */
+    /** Adds the bytes since the last update. Counters never decrease. */
     private void book(Stream stream) {
         StreamFigures figures = stream.figures();
         long in = figures.bytesFromClient() - bookedIn;
@@ -43,7 +43,7 @@ public final class Accounts {
         }
     }
 
-    /** The stream has ended: books the rest, and how long it took; the next stream begins. */
+    /** Adds the remaining bytes and the timings of an ended stream, and resets for the next one. */
     public void close(Stream stream) {
         book(stream);
         stream.recordTimes();
@@ -51,9 +51,7 @@ public final class Accounts {
         bookedOut = 0;
     }
 
-    /**
-     * A request has ended, with whatever status or with none; 0 is that of one refused by a reset.
-     */
+    /** Counts an ended request and its status. Status 0 marks a request rejected with a reset and is not counted. */
     public void countAnswer(Stream stream) {
         int status = stream.figures().status();
         if (status != 0) {

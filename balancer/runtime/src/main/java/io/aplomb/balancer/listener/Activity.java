@@ -2,17 +2,12 @@ package io.aplomb.balancer.listener;
 
 import io.aplomb.balancer.routing.stream.Stream;
 
-/**
- * Which side of a TCP session or a tunnel gets new time when bytes have passed: both, or with
- * {@code option independent-streams} not one that was only written to (manual 4.2).
- */
+/** Tracker that decides whose inactivity timeout a transfer renews in a TCP session or tunnel. Normally both sides are renewed; with {@code option independent-streams}, a side that was only written to is not (manual 4.2). Confined to one event loop. */
 public final class Activity {
     private long fromClientBytes = -1;
     private long fromServerBytes = -1;
 
-    /**
-     * @param read whether the client is being read, so that its silence is its own
-     */
+    /** Returns whether to renew the client's timeout. @param read whether the proxy is reading from the client, so that any inactivity is the client's */
     public boolean renewsClient(Stream stream, boolean read) {
         long before = fromClientBytes;
         fromClientBytes = stream.figures().bytesFromClient();
@@ -21,7 +16,7 @@ public final class Activity {
                 || fromClientBytes != before;
     }
 
-    /** The same for the server. */
+    /** Returns whether to renew the server's timeout. */
     public boolean renewsServer(Stream stream, boolean read) {
         long before = fromServerBytes;
         fromServerBytes = stream.figures().bytesToClient();

@@ -12,29 +12,22 @@ import io.aplomb.balancer.transport.Tracer;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What happens to a connection between its accept and its first bytes, in order: connection rules,
- * PROXY protocol, TLS, session rules (manual 4.1).
- */
+/** Setup of a connection between accept and its first application bytes: connection rules, PROXY protocol, TLS and session rules, in that order (manual 4.1). */
 public final class Arrival {
 
     private Arrival() {}
 
-    /** How a connection ended before its session began. */
+    /** Way in which a connection ended before its session started. */
     public enum Ending {
-        /** The client closed it, or one of our handlers did and has told why. */
+        /** The client closed it, or a handler closed it after reporting the reason. */
         CLOSED,
-        /** It broke. */
+        /** An I/O error occurred. */
         BROKEN,
-        /** The client was too slow. */
+        /** The client timed out. */
         TIMEOUT
     }
 
-    /**
-     * At the accept: fills the stream's facts and runs the connection rules.
-     *
-     * @return whether the connection may stay
-     */
+    /** Initializes the stream after accept and runs the connection rules. @return whether the connection is accepted */
     public static boolean begin(ChannelHandlerContext ctx, Entrance entrance, Stream stream) {
         entrance.describe(ctx.channel(), stream.client());
         stream.open(entrance.listener());
@@ -57,7 +50,7 @@ public final class Arrival {
             }
             case EXPECT_NETSCALER -> {
                 if (ctx.pipeline().get(NetScalerHeaderReader.class) == null) {
-                    // Only a bind line can name a magic number: without one it is 0, as in HAProxy.
+                    // Only a bind line can set the magic number; the default is 0, as in HAProxy.
                     ctx.pipeline().addFirst(new NetScalerHeaderReader(0));
                 }
                 yield accepted(stream);
@@ -67,24 +60,20 @@ public final class Arrival {
                 yield false;
             }
             case REJECT, CLOSE -> {
-                // A reset keeps no socket of a refused client in TIME_WAIT.
+                // A reset avoids leaving a rejected client's socket in TIME_WAIT.
                 Connections.resetOnClose(ctx.channel());
                 yield false;
             }
         };
     }
 
-    /** From here on it is a session; a rejected connection never was one. */
+    /** Counts the connection as a session. Rejected connections are never counted. */
     private static boolean accepted(Stream stream) {
         stream.countFrontend(Counter.SESSIONS);
         return true;
     }
 
-    /**
-     * After the handshakes: notes TLS and runs the session rules.
-     *
-     * @return whether the connection may stay
-     */
+    /** Records the TLS details after the handshakes and runs the session rules. @return whether the connection is accepted */
     public static boolean complete(ChannelHandlerContext ctx, Stream stream) {
         TlsSessionFacts tls = TlsSessionFacts.of(ctx.channel());
         if (tls != null) {
@@ -117,7 +106,7 @@ public final class Arrival {
         };
     }
 
-    /** A handshake failed: has the line about it written (manual 8.2.5). */
+    /** Logs a failed handshake (manual 8.2.5). */
     public static void failed(
             ChannelHandlerContext ctx, Entrance entrance, Stream stream, Ending ending) {
         ProxyHeaderReader reader = ctx.pipeline().get(ProxyHeaderReader.class);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The socket of a client with its options: ip(7), ipv6(7), socket(7). */
+/** Client socket and its options (ip(7), ipv6(7), socket(7)). */
 final class ClientSocket implements AcceptedSocket {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientSocket.class);
@@ -30,7 +30,7 @@ final class ClientSocket implements AcceptedSocket {
 
     private final Channel channel;
 
-    /** Null until somebody asks, for it takes a system call. */
+    /** The original destination, looked up lazily because that takes a system call. */
     private @Nullable Destination wanted;
 
     ClientSocket(Channel channel) {

@@ -5,18 +5,15 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.socket.DuplexChannel;
 
-/**
- * The last message that a session writes to one stream of an HTTP/2 connection. It stands for what
- * half-closing is to a connection of its own: all that was written is whole.
- */
+/** Last message that a session writes to an HTTP/2 stream. It is the equivalent of a half-close: the output is complete. */
 public enum EndOfOutput {
     INSTANCE,
-    /** The same, and the session is ready for the request of another stream. */
+    /** The output is complete, and the handler is ready for the request of another stream. */
     REUSABLE,
-    /** In place of any response: the request was malformed. */
+    /** Sent instead of a response if the request was malformed. */
     MALFORMED;
 
-    /** Says that nothing more comes, in the way of a connection or of a stream. On its loop. */
+    /** Signals the end of output on a socket or stream. Call on the channel's loop. */
     public static void send(Channel channel) {
         if (channel instanceof DuplexChannel duplex) {
             if (duplex.isActive()) {

@@ -11,24 +11,21 @@ import io.aplomb.http.HttpHead;
 import io.netty.channel.Channel;
 import java.net.SocketAddress;
 
-/**
- * One listening address of a frontend as connections of one loop see it, in one configuration.
- * Counts who is inside.
- */
+/** One listening address of a frontend, as seen by the connections of one loop in one configuration. It also tracks their connection slots. */
 public final class Entrance {
 
-    /** The door all loops share. */
+    /** Admission state shared by all loops. */
     public interface Door {
-        /** This loop's entrance in the configuration now in force. */
+        /** Returns this loop's entry point in the active configuration. */
         Entrance newest(Entrance former);
 
-        /** Whether the address was given up, or admits on other terms since a reload. */
+        /** Returns whether the address was closed, or a reload changed its admission settings. */
         boolean isClosed();
 
-        /** A connection has taken a place without asking, as a reload moved it here. */
+        /** Acquires a slot regardless of limits, for a connection that a reload moved here. */
         void taken();
 
-        /** A connection has ended. */
+        /** Releases the slot of a connection that has ended. */
         void left();
     }
 
@@ -58,13 +55,13 @@ public final class Entrance {
         return frontend().config().mode() == Proxy.Mode.HTTP;
     }
 
-    /** {@code option tcp-smart-accept}, which HTTP in clear has unless it is switched off. */
+    /** Returns whether {@code option tcp-smart-accept} applies. It is on by default for cleartext HTTP. */
     public boolean delaysFirstAck() {
         Boolean asked = listener.bind().options().smartAccept();
         return asked == null ? isHttp() && listener.bind().tls() == null : asked;
     }
 
-    /** A stream for a new session. */
+    /** Creates a stream for a new session. */
     public Stream newStream() {
         return new Stream(
                 session.world(),
@@ -72,7 +69,7 @@ public final class Entrance {
                 new HttpHead(session.headLimits()));
     }
 
-    /** The entrance that replaced this one in a reload, or this one. */
+    /** Returns the entry point that replaced this one in a reload, or this one. */
     public Entrance newest() {
         return door.newest(this);
     }

@@ -2,10 +2,7 @@ package io.aplomb.balancer.listener;
 
 import io.aplomb.balancer.tls.TlsFailure;
 
-/**
- * Why a connection ended before its session began, with HAProxy's numbers and words (manual 7.3.3
- * {@code fc_err}, {@code fc_err_str}). Travels down the pipeline as an event.
- */
+/** Reason why a connection ended before its session started, with HAProxy's codes and messages (manual 7.3.3 {@code fc_err}, {@code fc_err_str}). Fired as a pipeline event. */
 public enum HandshakeError {
     PROXY_EMPTY(11, true, "Connection closed while waiting for PROXY protocol header"),
     PROXY_ABORTED(12, true, "Connection error while waiting for PROXY protocol header"),
@@ -41,17 +38,17 @@ public enum HandshakeError {
         this.text = text;
     }
 
-    /** The value of {@code fc_err}. */
+    /** Returns the value of {@code fc_err}. */
     public int code() {
         return code;
     }
 
-    /** The value of {@code fc_err_str}, and the end of the log line. */
+    /** Returns the value of {@code fc_err_str}, which also ends the log line. */
     public String text() {
         return text;
     }
 
-    /** Whether the client just said too little, which {@code option dontlognull} is about. */
+    /** Returns whether the client merely sent nothing, which {@code option dontlognull} does not log. */
     public boolean isSilence() {
         return silence;
     }

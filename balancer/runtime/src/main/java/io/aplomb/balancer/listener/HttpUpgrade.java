@@ -7,16 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A session of TCP mode that goes on in HTTP mode (manual 4, "switch-mode").
- *
- * @param former the handler that has had the connection; it is through with it
- * @param entrance its place there is now the next handler's to give back
- * @param read what has come already; taken over
- * @param inputEnded whether the client has finished sending
- * @param protocol that a rule or the {@code bind} line demands, null for any
- * @param backend the one in HTTP mode that was chosen, null when a rule has switched
- */
+/** Handover of a TCP mode session to HTTP mode (manual 4, "switch-mode"). @param former the handler to replace, which no longer uses the connection @param entrance the entry point, whose slot the next handler must release @param read the bytes already received; ownership passes to the receiver @param inputEnded whether the client has finished sending @param protocol the protocol that a rule or the {@code bind} line requires, or null for any @param backend the chosen HTTP backend, or null if a rule caused the switch */
 public record HttpUpgrade(
         ChannelHandlerContext former,
         Entrance entrance,

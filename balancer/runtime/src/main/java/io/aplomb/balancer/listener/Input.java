@@ -3,18 +3,12 @@ package io.aplomb.balancer.listener;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bytes read from a connection and waiting to be looked at: one buffer, none while there are none.
- */
+/** Accumulation of a connection's unprocessed input in a single buffer, which is null while there is none. */
 public final class Input {
 
     private Input() {}
 
-    /**
-     * Puts bytes behind what waits. Takes over the reference to the new bytes.
-     *
-     * @param waiting null or with readable bytes
-     */
+    /** Appends bytes to the pending input and takes ownership of them. @param waiting the pending input, or null */
     public static ByteBuf append(@Nullable ByteBuf waiting, ByteBuf added) {
         if (waiting == null) {
             return added;

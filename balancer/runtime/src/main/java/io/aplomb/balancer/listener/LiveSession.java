@@ -4,27 +4,27 @@ import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/** A client connection as those see it who show or end connections. On its loop. */
+/** View of a client connection for code that lists or terminates connections. Call on its event loop. */
 public interface LiveSession {
 
-    /** Where it came in, in the configuration that serves it. */
+    /** Returns the entry point in the configuration that serves the connection. */
     Entrance entrance();
 
-    /** The number of the session or request under way, -1 while there is none. */
+    /** Returns the number of the current session or request, or -1. */
     long number();
 
-    /** The session or request under way, null while there is none. */
+    /** Returns a snapshot of the current session or request, or null. */
     @Nullable SessionView view();
 
-    /** The program drains: ends now if there is no request on it, else after the present one. */
+    /** Closes the connection now if it is idle, or else after the current request. */
     void endWhenIdle();
 
-    /** Ends the session if it is being served by that server. */
+    /** Ends the session if the given server is serving it. */
     void shutDownIfOn(ServerRuntime server, ErrorKind reason);
 
-    /** Ends the session or request under way; the client is told why where that is possible. */
+    /** Ends the current session or request, with an error response if possible. */
     void shutDown(ErrorKind reason);
 
-    /** Closes whatever it does, without a word: the program ends. */
+    /** Closes immediately, without a response, as at process shutdown. */
     void cut();
 }

@@ -8,14 +8,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The client connections of one loop. */
+/** Registry of the client connections of one loop. Confined to that loop. */
 public final class LiveSessions {
 
     private final Set<LiveSession> all = new LinkedHashSet<>();
 
     private LiveSessions() {}
 
-    /** Those of a context's loop. */
+    /** Returns the registry of a context's loop. */
     public static LiveSessions of(SessionContext context) {
         return context.local(LiveSessions.class, LiveSessions::onLoop);
     }
@@ -32,12 +32,12 @@ public final class LiveSessions {
         all.remove(session);
     }
 
-    /** Those there are now; each may have ended when it is looked at later. */
+    /** Returns a snapshot. Any session in it may end before it is used. */
     public List<LiveSession> all() {
         return List.copyOf(all);
     }
 
-    /** Has each end when it is idle, beginning at a random moment within that time. */
+    /** Makes each session close when idle, starting at a random time within the given period. */
     public void endWithin(long spreadMs, Loop loop) {
         for (LiveSession session : all()) {
             Runnable end =
@@ -55,7 +55,7 @@ public final class LiveSessions {
         }
     }
 
-    /** For each one; the action may end it. */
+    /** Runs an action on each session. The action may end the session. */
     public void forEach(Consumer<LiveSession> action) {
         all().forEach(action);
     }

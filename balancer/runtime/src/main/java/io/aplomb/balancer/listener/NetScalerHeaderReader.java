@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the header of NetScaler's Client IP insertion, and holds the session behind it back until
- * then: a magic number, lengths, and the IP and TCP headers of the client's packet.
+ * Decoder for NetScaler's Client IP insertion header, which delays the session until the header is
+ * read. The header has a magic number, lengths, and the IP and TCP headers of the client's packet.
  *
  * <pre>
  *  legacy:   magic(4) headers' length(4)                   headers
@@ -27,7 +27,7 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
     private static final int TCP_BYTES = 20;
     private static final int PROTOCOL_TCP = 6;
 
-    /** Far more than both headers with all their options. */
+    /** Far larger than both headers with all their options. */
     private static final int MAX_HEADERS_BYTES = 1_024;
 
     private final int magic;
@@ -38,7 +38,7 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        // Passed on after the header.
+        // Propagated after the header.
     }
 
     @Override
@@ -65,9 +65,7 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
         }
     }
 
-    /**
-     * Offsets of RFC 791 section 3.1 and RFC 8200 section 3; null for anything but TCP over them.
-     */
+    /** Extracts the addresses (RFC 791 section 3.1, RFC 8200 section 3). Returns null unless the packet is TCP over IPv4 or IPv6. */
     private static @Nullable ProxyHeader addresses(ByteBuf packet) {
         int version = packet.getUnsignedByte(0) >> 4;
         boolean v4 = version == 4;
@@ -93,7 +91,7 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
         ChannelFuture _ = ctx.close();
     }
 
-    /** Why a connection failed that ended before its header did. */
+    /** Returns the error for a connection that ended before its header was complete. */
     static HandshakeError errorAt(Arrival.Ending ending) {
         return switch (ending) {
             case CLOSED -> HandshakeError.CIP_EMPTY;

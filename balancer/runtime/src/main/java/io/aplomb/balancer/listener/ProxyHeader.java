@@ -5,13 +5,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a PROXY protocol header told; travels down the pipeline as an event.
- *
- * @param source null when the sender spoke for itself (LOCAL, UNKNOWN)
- * @param fields of version 2, by their types; null for NetScaler's header, which {@code
- *     fc_rcvd_proxy} does not count
- */
+/** Content of a PROXY protocol header. Fired as a pipeline event. @param source null if the header has no client address (LOCAL, UNKNOWN) @param fields the version 2 TLVs by type; null for a NetScaler header, which does not count for {@code fc_rcvd_proxy} */
 public record ProxyHeader(
         @Nullable IpAddress source,
         int sourcePort,
@@ -23,12 +17,12 @@ public record ProxyHeader(
         fields = fields == null ? null : Map.copyOf(fields);
     }
 
-    /** A header without addresses. */
+    /** Returns a header without addresses. */
     static ProxyHeader local() {
         return new ProxyHeader(null, 0, null, 0, Map.of());
     }
 
-    /** Puts it into the facts of the connection. */
+    /** Applies the header to the connection. */
     public void applyTo(StreamConnection client) {
         client.proxied(source, sourcePort, destination, destinationPort, fields);
     }

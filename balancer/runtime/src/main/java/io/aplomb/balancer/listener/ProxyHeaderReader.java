@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the PROXY protocol header that must come first on a connection (proxy-protocol.txt,
- * versions 1 and 2), and holds the session behind it back until then.
- */
+/** Decoder for the mandatory PROXY protocol header at the start of a connection (proxy-protocol.txt, versions 1 and 2). It delays the session until the header is read. */
 public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
 
     private static final byte[] V2_SIGNATURE = {
@@ -32,7 +29,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
     private static final int FAMILY_V6 = 2;
     private static final int TLV_HEAD_BYTES = 3;
 
-    /** The longest host name. */
+    /** Maximum length of a host name. */
     private static final int MAX_AUTHORITY_BYTES = 255;
 
     /** Section 2.2.5. */
@@ -41,7 +38,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
     private @Nullable ByteBuf input;
     private boolean activeHeld;
 
-    /** What the bytes so far are. */
+    /** Result of parsing the bytes received so far. */
     private enum Outcome {
         MORE,
         DONE,
@@ -72,7 +69,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Whether the header has begun. */
+    /** Returns whether any part of the header has arrived. */
     boolean hasBegun() {
         return input != null;
     }
@@ -220,10 +217,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
                         fields);
     }
 
-    /**
-     * What follows the addresses, of several fields of a type the last; null when one is cut or
-     * wrong.
-     */
+    /** Parses the TLVs after the addresses; the last of each type wins. Returns null if one is truncated or invalid. */
     private static @Nullable Map<Integer, String> fields(ByteBuf block) {
         Map<Integer, String> fields = new HashMap<>();
         while (block.readableBytes() >= TLV_HEAD_BYTES) {
@@ -241,9 +235,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         return block.isReadable() ? null : fields;
     }
 
-    /**
-     * @param header all of it, read up to the field's value
-     */
+    /** Validates a TLV. @param header the whole header, with its reader index at the TLV's value */
     private static boolean isValid(int type, int valueBytes, ByteBuf header) {
         return switch (type) {
             case ProxyFields.AUTHORITY -> valueBytes <= MAX_AUTHORITY_BYTES;
@@ -253,7 +245,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         };
     }
 
-    /** Section 2.2.3: it is that of the header with zeros in its place. */
+    /** Verifies the checksum, which is computed with its own field zeroed (section 2.2.3). */
     private static boolean checksumMatches(ByteBuf header) {
         int at = header.readerIndex();
         byte[] zeroed = ByteBufUtil.getBytes(header, 0, header.writerIndex());

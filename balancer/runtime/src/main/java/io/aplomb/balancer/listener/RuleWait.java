@@ -13,10 +13,7 @@ import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Has a request wait for what a rule wants, then lets its rules go on. One for each stream, reused;
- * on the stream's loop.
- */
+/** Suspends a request until the event that a rule waits for, then resumes its rules. One reusable instance per stream. Confined to the stream's event loop. */
 public final class RuleWait {
 
     private final SessionContext session;
@@ -32,9 +29,7 @@ public final class RuleWait {
                 }
             };
 
-    /**
-     * @param goOn runs the rules again, which continue behind the one that waited
-     */
+    /** Creates the wait. @param goOn resumes the rules where they paused */
     public RuleWait(SessionContext session, Stream stream, Runnable goOn) {
         this.session = session;
         this.loop = session.loop();
@@ -42,9 +37,9 @@ public final class RuleWait {
         this.goOn = goOn;
     }
 
-    /** Waits for what the rules of the stream have asked for. */
+    /** Starts the wait that the stream's rules requested. */
     public void begin() {
-        RulePause wanted = Check.present(stream.ruleState().pause(), "what a rule waits for");
+        RulePause wanted = Check.present(stream.ruleState().pause(), "rule pause");
         pause = wanted;
         switch (wanted) {
             case RulePause.Time(long timeMs) -> loop.armIn(deadline, timeMs);
@@ -63,24 +58,24 @@ public final class RuleWait {
         }
     }
 
-    /** Both families are asked for, one after the other; a reload may have ended the asking. */
+    /** Returns a time limit for querying both address families in sequence, in case a reload cancels the query. */
     private static long patienceMs(Resolvers section) {
         return 2 * section.retryMs() * (section.tries() + 1L);
     }
 
-    /** The client has sent more. */
+    /** Called when the client has sent more data. */
     public void inputCame() {
         if (pause instanceof RulePause.Input) {
             end();
         }
     }
 
-    /** Whether the rules wait. */
+    /** Returns whether the rules are paused. */
     public boolean isWaiting() {
         return pause != null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // another request may ask for the same name
+    @SuppressWarnings("ReferenceEquality") // another request may look up the same name
     private void found(RulePause asked, String variable, @Nullable IpAddress address) {
         if (asked != pause) {
             return;
@@ -97,13 +92,13 @@ public final class RuleWait {
         goOn.run();
     }
 
-    /** The request is over. */
+    /** Cancels the wait when the request ends. */
     public void cancel() {
         pause = null;
         loop.disarm(deadline);
     }
 
-    /** The session is over. */
+    /** Releases the timer when the session ends. */
     public void close() {
         pause = null;
         loop.forget(deadline);

@@ -15,10 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/**
- * What sessions of one loop see of one configuration. A session keeps the context it began with; a
- * kept-alive connection takes the newest at its next request.
- */
+/** Resources of one configuration for the sessions of one loop. A session keeps the context it started with; a keep-alive connection switches to the newest at its next request. */
 public final class SessionContext {
 
     private final Loop loop;
@@ -55,7 +52,7 @@ public final class SessionContext {
                 new HeadLimits(
                         tuning.bufferSizeBytes() - tuning.maxRewriteBytes(),
                         tuning.maxRewriteBytes(),
-                        // Manual 3.2 "tune.http.maxhdr": the first line counts.
+                        // Manual 3.2 "tune.http.maxhdr": the limit includes the start line.
                         Math.max(1, tuning.maxHeaders() - 1),
                         tuning.http1().dialect());
     }
@@ -88,20 +85,17 @@ public final class SessionContext {
         return dialer;
     }
 
-    /**
-     * What a protocol keeps on this loop for all its sessions and configurations, such as a pool of
-     * idle connections; made when first asked for.
-     */
+    /** Returns a per-loop object shared by all sessions and configurations, such as a connection pool. Creates it on first use. */
     public <T> T local(Class<T> type, Function<Loop, T> maker) {
         return type.cast(locals.computeIfAbsent(type, _ -> maker.apply(loop)));
     }
 
-    /** Whether the program is draining: answers close their connections. */
+    /** Returns whether the process is draining, in which case responses close their connections. */
     public boolean isStopping() {
         return stopping.getAsBoolean();
     }
 
-    /** Bounds of a message head, and with it of what is buffered of a message. */
+    /** Returns the limits of a message head, which also bound how much of a message is buffered. */
     public HeadLimits headLimits() {
         return headLimits;
     }
@@ -110,7 +104,7 @@ public final class SessionContext {
         return proxies.config().global().tuning().bufferSizeBytes();
     }
 
-    /** A wish for the balancer with this loop's randomness. */
+    /** Creates a server selection request that uses this loop's random generator. */
     public Wish newWish() {
         RandomGenerator random = world::nextRandom;
         return new Wish(new Selection(random));

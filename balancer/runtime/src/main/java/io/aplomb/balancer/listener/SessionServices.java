@@ -10,37 +10,28 @@ import io.aplomb.base.net.IpAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What sessions ask of the program around them. Called on event loops; must not block. */
+/** Process services that sessions use. Called on event loops; must not block. */
 public interface SessionServices extends BackendLog {
 
-    /** A server's answer begins, or its connection is there for TCP: {@code option logasap}. */
+    /** Called when a response starts or, in TCP mode, when the server connects ({@code option logasap}). */
     void begun(Stream stream);
 
-    /** The session or request is over: writes its log line, if its rules want one. */
+    /** Writes the log line of an ended session or request, unless its rules suppress it. */
     void log(Stream stream);
 
-    /**
-     * A connection ended in its handshakes; its error is that of the stream's client.
-     *
-     * @param silence whether the client just said too little
-     */
+    /** Reports a connection that ended during its handshakes. The stream's client holds the error. @param silence whether the client merely sent nothing */
     void connectionFailed(Stream stream, boolean silence);
 
-    /** An application wrote a line to its standard error ({@code log-stderr}). */
+    /** Logs a line from a FastCGI application's standard error ({@code log-stderr}). */
     void applicationError(FastCgiApp application, String line);
 
-    /** The statistics page of a proxy, or what an action on it comes to. */
+    /** Returns the statistics page of a proxy, or the result of an action on it. */
     PreparedReply statistics(Proxy proxy, Stream stream, boolean mayKeep);
 
-    /** All metrics in the text format of Prometheus. */
+    /** Returns all metrics in the Prometheus text format. */
     PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep);
 
-    /**
-     * Asks the name servers of a section for an address of a host.
-     *
-     * @param prefersV4 which family is asked for first
-     * @param then hears it, or null when there is none; on any thread
-     */
+    /** Resolves a host name with the name servers of a section. @param prefersV4 whether to query IPv4 first @param then receives the address or null, on any thread */
     void lookUp(
             Resolvers section, String host, boolean prefersV4, Consumer<@Nullable IpAddress> then);
 }

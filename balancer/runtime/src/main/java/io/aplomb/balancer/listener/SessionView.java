@@ -12,21 +12,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One session (TCP mode) or one request being answered (HTTP mode) as it was when its loop looked.
- * Any thread.
- *
- * @param number unique in the process, counted from its start
- * @param acceptedUs microseconds since 1970
- * @param source the client's address and port as rules see them, or {@code unix:} and the listener
- * @param backend null before one is chosen
- * @param server null before one is chosen
- * @param loop which event loop it is on
- * @param dispatch how far the way to the server is
- * @param retries connection attempts that failed
- * @param dispatchLeftMs time left in the queue or for the connection, -1 for no limit
- * @param http null in TCP mode, and before there is a request
- */
+/** Snapshot of one session (TCP mode) or active request (HTTP mode). Usable from any thread. @param number a sequence number, unique in the process @param acceptedUs microseconds since the epoch @param source the client's address and port as rules see them, or {@code unix:} and the listener @param backend null until one is chosen @param server null until one is chosen @param loop the index of the event loop @param dispatch the progress of acquiring a server @param retries the number of failed connection attempts @param dispatchLeftMs the remaining queue or connect timeout, or -1 for no limit @param http null in TCP mode, and until there is a request */
 public record SessionView(
         long number,
         long acceptedUs,
@@ -45,23 +31,10 @@ public record SessionView(
 
     private static final long NS_PER_MS = 1_000_000;
 
-    /**
-     * What is known of a request.
-     *
-     * @param status of the response sent to the client, -1 before
-     */
+    /** HTTP details. @param status the status sent to the client, or -1 if none yet */
     public record Http(String method, int status) {}
 
-    /**
-     * One of the two connections.
-     *
-     * @param descriptor -1 where there is none
-     * @param local our address and port, "" where there is none
-     * @param remote the other end's
-     * @param waitingBytes read and not yet forwarded
-     * @param totalBytes come from there, in the session so far
-     * @param leftMs time left for the other end to do something, -1 for no limit
-     */
+    /** One of the two connections. @param descriptor the file descriptor, or -1 @param local the local address and port, or "" @param remote the peer's address and port @param waitingBytes bytes read but not yet forwarded @param totalBytes bytes received from the peer in this session @param leftMs the remaining inactivity timeout, or -1 for no limit */
     public record Side(
             int descriptor,
             String local,
@@ -74,12 +47,12 @@ public record SessionView(
         /** No connection. */
         public static final Side NONE = none(-1);
 
-        /** No connection yet, and that long to wait for what comes before. */
+        /** Returns a side without a connection, with the remaining time of the preceding wait. */
         public static Side none(long leftMs) {
             return new Side(-1, "", "", false, 0, 0, leftMs);
         }
 
-        /** What the channel knows, and what its owner counts. */
+        /** Combines a channel's addresses with its owner's counters. */
         public static Side of(Channel channel, int waitingBytes, long totalBytes, long leftMs) {
             return new Side(
                     Addresses.descriptorOf(channel),
@@ -92,7 +65,7 @@ public record SessionView(
         }
     }
 
-    /** What a stream tells; on its loop. */
+    /** Takes a snapshot of a stream. Call on its loop. */
     public static SessionView of(
             Stream stream, Dispatch dispatch, Side clientSide, Side serverSide) {
         ListenerRuntime listener = stream.entrance();

@@ -10,13 +10,10 @@ import io.aplomb.balancer.transport.Splicer;
 import io.netty.channel.Channel;
 import java.util.function.BooleanSupplier;
 
-/**
- * Decides when one direction of a TCP session or a tunnel is spliced (manual 4.2 "option
- * splice-auto"), and counts its bytes.
- */
+/** Splicing policy and byte accounting for one direction of a TCP session or tunnel (manual 4.2 "option splice-auto"). Confined to one event loop. */
 public final class SplicedDirection implements Splicer.Owner {
 
-    /** Less at a time is cheaper to copy. */
+    /** Smaller amounts are cheaper to copy. */
     public static final int BULK_BYTES = 8_192;
 
     private final Splice direction;
@@ -25,7 +22,7 @@ public final class SplicedDirection implements Splicer.Owner {
     private final Runnable progress;
     private boolean always;
 
-    /** What had passed, by either way, when input was last ready. */
+    /** Total bytes forwarded, spliced or copied, at the previous read event. */
     private long seenBytes;
 
     private SplicedDirection(
@@ -36,24 +33,19 @@ public final class SplicedDirection implements Splicer.Owner {
         this.progress = progress;
     }
 
-    /**
-     * From the client.
-     *
-     * @param flowing as {@link Splicer.Owner#maySplice}
-     * @param progress as {@link Splicer.Owner#spliced}
-     */
+    /** Creates the client-to-server direction. @param flowing see {@link Splicer.Owner#maySplice} @param progress see {@link Splicer.Owner#spliced} */
     public static SplicedDirection requests(
             Stream stream, BooleanSupplier flowing, Runnable progress) {
         return new SplicedDirection(Splice.REQUEST, stream, flowing, progress);
     }
 
-    /** From the server, likewise. */
+    /** Creates the server-to-client direction. */
     public static SplicedDirection responses(
             Stream stream, BooleanSupplier flowing, Runnable progress) {
         return new SplicedDirection(Splice.RESPONSE, stream, flowing, progress);
     }
 
-    /** Begins to splice, if the frontend or the backend asks for it. */
+    /** Starts splicing if the frontend or backend enables it. */
     public void start(Entrance entrance, Channel from, Output to) {
         always = isWritten(direction, entrance, stream);
         if (isAsked(direction, entrance, stream)) {
@@ -61,7 +53,7 @@ public final class SplicedDirection implements Splicer.Owner {
         }
     }
 
-    /** Whether the frontend or the backend wants that direction spliced, always or for bulk. */
+    /** Returns whether the frontend or backend enables splicing in this direction, always or for bulk transfers. */
     public static boolean isAsked(Splice direction, Entrance entrance, Stream stream) {
         return isWritten(direction, entrance, stream) || isWritten(Splice.AUTO, entrance, stream);
     }
@@ -79,7 +71,8 @@ public final class SplicedDirection implements Splicer.Owner {
                 direction == Splice.REQUEST
                         ? stream.figures().bytesFromClient()
                         : stream.figures().bytesToClient();
-        // Nothing has passed after a pause for the receiver, which is a sign of bulk too.
+        // No progress means that reading paused for the receiver, which also indicates a bulk
+        // transfer.
         boolean bulk =
                 seenBytes - before >= BULK_BYTES || (seenBytes == before && before >= BULK_BYTES);
         return (always || bulk) && flowing.getAsBoolean();
@@ -96,7 +89,7 @@ public final class SplicedDirection implements Splicer.Owner {
         progress.run();
     }
 
-    /** Counts spliced bytes among the figures of HTTP/1, unless they are of TCP mode. */
+    /** Adds spliced bytes to the HTTP/1 counters, except in TCP mode. */
     public static void countHttp(Splice direction, Stream stream, int bytes) {
         BackendRuntime backend = stream.backendRuntime();
         if (backend == null || !backend.isHttp()) {

@@ -7,11 +7,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 
-/**
- * Makes a write after the client's close_notify end its session, where the engine is the JDK's and
- * so has no {@link io.aplomb.balancer.tls.HalfClose}. Netty's TLS handler drops such writes, stays
- * writable and does not fail their void promises: a download would go on for nobody.
- */
+/** Handler that ends the session on a write after the client's close_notify, for the JDK's TLS engine, which has no {@link io.aplomb.balancer.tls.HalfClose}. Netty's TLS handler drops such writes, stays writable and does not fail their void promises, so a download would continue with no receiver. */
 final class TlsClosure extends ChannelInboundHandlerAdapter {
 
     @Override
@@ -25,8 +21,8 @@ final class TlsClosure extends ChannelInboundHandlerAdapter {
     private static final class ReportedWrites extends ChannelOutboundHandlerAdapter {
         @Override
         public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
-            // Unlike an exception, a close is told in a later task, not to a session that is
-            // writing.
+            // Unlike an exception, a close is reported in a later task, not to a session in the
+            // middle of a write.
             ChannelPromise real = promise.isVoid() ? ctx.newPromise() : promise;
             ctx.write(message, real).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
         }

@@ -7,12 +7,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
-/** Lets the session behind it begin only when the client's TLS handshake is over. */
+/** Handler that delays the session until the client's TLS handshake completes. */
 public final class TlsGate extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        // Passed on after the handshake.
+        // Propagated after the handshake.
     }
 
     @Override

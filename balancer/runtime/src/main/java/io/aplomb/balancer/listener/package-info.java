@@ -1,4 +1,4 @@
-/** What every session on a loop needs of the engine: the configuration's snapshot and services. */
+/** Code shared by all client sessions: connection setup, the configuration context and the engine's services. */
 @NullMarked
 package io.aplomb.balancer.listener;
 

@@ -14,11 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The files of this machine, relative ones from the folder the program was told to work in.
- *
- * @param directory absolute
- */
+/** File access on this machine, with relative paths resolved against the configured working directory. @param directory an absolute path */
 public record DiskFiles(Path directory) implements NginxFiles {
 
     @Override

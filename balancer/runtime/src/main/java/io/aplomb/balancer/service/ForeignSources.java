@@ -12,16 +12,12 @@ import io.aplomb.linux.Capabilities;
 import java.io.IOException;
 import java.util.Optional;
 
-/** {@code usesrc} takes a privilege for each connection: without it no server would be reached. */
+/** Checks that the process keeps the privilege that {@code usesrc} needs for every server connection. */
 final class ForeignSources {
 
     private ForeignSources() {}
 
-    /**
-     * Why this process cannot serve a configuration.
-     *
-     * @param leavesRoot whether it is about to, and so to lose all capabilities
-     */
+    /** Returns why this process cannot serve the configuration; empty if it can. @param leavesRoot whether it is about to drop root, and with it all capabilities */
     static Optional<String> refusal(ProxyConfig config, boolean leavesRoot) {
         return config.proxies().stream()
                 .filter(ForeignSources::asksForOne)

@@ -8,16 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
 
-/** The files that a path with {@code * ? [...]} matches. */
+/** Expands paths that contain the wildcards {@code * ? [...]}. */
 final class Globs {
 
     private Globs() {}
 
-    /**
-     * In alphabetical order, as glob(3) gives them; nothing where a folder cannot be read.
-     *
-     * @param pattern absolute
-     */
+    /** Returns the matching files in alphabetical order, like glob(3), skipping unreadable directories. @param pattern an absolute path */
     static List<Path> matching(Path pattern) {
         List<Path> found = List.of(pattern.getRoot());
         for (Path name : pattern) {
@@ -34,7 +30,7 @@ final class Globs {
             return Files.exists(only) ? List.of(only) : List.of();
         }
         List<Path> found = new ArrayList<>();
-        // Braces mean nothing to nginx, and something to Java.
+        // Braces are literal in nginx but special in Java globs.
         String glob = name.replace("{", "\\{").replace("}", "\\}");
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, glob)) {
             for (Path entry : entries) {

@@ -48,13 +48,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code haproxy.cfg} or {@code nginx.conf} served by the data path. */
+/** Loads a {@code haproxy.cfg} or {@code nginx.conf} and runs the proxy on it. */
 public final class HaproxyProgram implements ProxyProgram {
 
     private static final Logger LOG = LoggerFactory.getLogger(HaproxyProgram.class);
     private static final int AUTOMATIC_LOOPS = 0;
 
-    /** In the timeline. */
+    /** The subject of timeline events. */
     private static final String NAME = "aplomb proxy";
 
     private final String version;
@@ -68,14 +68,12 @@ public final class HaproxyProgram implements ProxyProgram {
         return load(setup, Map.of());
     }
 
-    /** What the files say, unless they have errors. */
+    /** Returns the parsed configuration; empty if it has errors. */
     static Optional<ProxyConfig> configuration(Setup setup) {
         return Optional.ofNullable(new HaproxyProgram("").load(setup, Map.of()).config);
     }
 
-    /**
-     * @param instead octets that count instead of those of a file
-     */
+    /** @param instead content to use in place of that of the given files */
     private LoadedConfiguration load(Setup setup, Map<Path, byte[]> instead) {
         List<ConfigSource> sources = new ArrayList<>();
         for (Path name : setup.files()) {
@@ -127,7 +125,7 @@ public final class HaproxyProgram implements ProxyProgram {
         return new ConfigSource(file.toString(), new String(octets, StandardCharsets.ISO_8859_1));
     }
 
-    /** Where it cannot be seen whether the file was replaced, a reload must not seem to succeed. */
+    /** Reads a file. If it is not visible, so that a replacement would go unnoticed, the reload must not appear to succeed. */
     private static byte[] read(Path file) throws IOException {
         return Files.exists(file) ? StartupFiles.bytes(file) : StartupFiles.current(file);
     }
@@ -144,7 +142,7 @@ public final class HaproxyProgram implements ProxyProgram {
         return !lifecycle.programs().isEmpty() && !lifecycle.masterWorker() && !setup.master();
     }
 
-    /** {@code -x}. As in HAProxy, only master mode goes on without them. */
+    /** Fetches the listening sockets of the old process ({@code -x}). As in HAProxy, only master mode continues without them. */
     private static InheritedSockets inherit(Setup setup, boolean master) throws StartException {
         if (setup.formerSocket().isEmpty()) {
             return InheritedSockets.none();
@@ -164,7 +162,7 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** What would fail later fails here, before a former process is told to end. */
+    /** Checks privileges and sets limits early, so that a failure occurs before an old process is asked to stop. */
     private static void prepareProcess(ProxyConfig config) throws StartException {
         GlobalSettings global = config.global();
         try {
@@ -184,7 +182,7 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** As in HAProxy, only master mode leaves a process that is root. */
+    /** Starts the privileged process. As in HAProxy, only master mode keeps a process running as root. */
     private static RootAccess keepRoot(Setup setup, GlobalSettings global) throws StartException {
         RootAccess root = new RootAccess();
         try {
@@ -220,7 +218,7 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** A configuration read once; a reload reads the same files and folders again. */
+    /** A loaded configuration. A reload reads the same files and directories again. */
     private final class LoadedConfiguration implements Loaded {
 
         private final Setup setup;
@@ -322,7 +320,7 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** A server and the files it came from. */
+    /** A running server and its configuration files. */
     private final class RunningServer implements Running, ProxyAttendant.Files {
 
         private final Setup setup;
@@ -412,7 +410,7 @@ public final class HaproxyProgram implements ProxyProgram {
             }
         }
 
-        /** By signals and by the desk, one at a time. */
+        /** Reloads the configuration. Requests from signals and from the control socket are serialized. */
         @Override
         public synchronized Reload reload() {
             return root.reload(this::reload);
@@ -444,7 +442,7 @@ public final class HaproxyProgram implements ProxyProgram {
             } catch (ServerStartException e) {
                 return refused(next, located(e));
             } catch (RuntimeException bug) {
-                // A defect met while a configuration is taken up must not end a proxy that serves.
+                // A bug during a reload must not terminate a proxy that is serving traffic.
                 LOG.error("reload", bug);
                 return refused(next, "internal error: " + bug);
             }

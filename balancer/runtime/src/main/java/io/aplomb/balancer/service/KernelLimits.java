@@ -10,18 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Asks the kernel for the limits that {@code global} wants for the process. */
+/** Applies the resource limits that the {@code global} section requires. */
 final class KernelLimits {
     private KernelLimits() {}
 
-    /** Sets what it can, and returns what it could not: as an alert where that forbids a start. */
+    /** Sets the limits and returns a notice for each failure; one that prevents startup is an alert. */
     static List<Notice> apply(GlobalSettings global) {
         ProcessLimits limits = global.process().limits();
         List<Notice> notices = new ArrayList<>();
         long hard = ResourceLimit.DESCRIPTORS.hard();
         long wanted = limits.wanted(hard, global.maxConn());
         if (!raise(ResourceLimit.DESCRIPTORS, wanted)) {
-            // A generous maxconn that is never reached is no reason to leave a site down.
+            // A generous maxconn that may never be reached is no reason to keep a site down.
             boolean strict = Objects.requireNonNullElse(limits.strict(), limits.descriptors() > 0);
             notices.add(
                     new Notice(
@@ -42,7 +42,7 @@ final class KernelLimits {
         return notices;
     }
 
-    /** False when the hard limit has to do. */
+    /** Sets a limit, falling back to the hard limit. Returns false in that case. */
     private static boolean raise(ResourceLimit limit, long wanted) {
         try {
             limit.set(wanted);

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code -S ADDRESS[,OPTION...]}, whose words are those of a {@code stats socket} line. */
+/** Parser for the option {@code -S ADDRESS[,OPTION...]}, whose options are those of a {@code stats socket} line. */
 final class MasterSocket {
 
     private MasterSocket() {}
@@ -23,7 +23,7 @@ final class MasterSocket {
         int end = bind.indexOf(',');
         String address = end < 0 ? bind : bind.substring(0, end);
         String options = end < 0 ? "" : bind.substring(end).replace(',', ' ');
-        // What the caller says of the level stands after this and counts.
+        // A level given by the caller comes later on the line and takes precedence.
         String line = "global\n stats socket " + address + " level admin" + options + "\n";
         LoadResult result =
                 HaproxyConfig.load(
@@ -42,7 +42,7 @@ final class MasterSocket {
         return config.global().statsSockets().getFirst();
     }
 
-    /** The process's variables with those by which a master makes itself known (manual 2.3). */
+    /** Returns the process's environment plus the variables that a master process sets (manual 2.3). */
     static Map<String, String> environment(ProxyProgram.Setup setup) {
         Map<String, String> all = new HashMap<>(setup.environment());
         if (setup.master()) {
@@ -53,7 +53,7 @@ final class MasterSocket {
             try {
                 addresses.add(read(bind).address());
             } catch (StartException wrong) {
-                // Reported when it is to be opened.
+                // Reported when the socket is opened.
             }
         }
         if (!addresses.isEmpty()) {

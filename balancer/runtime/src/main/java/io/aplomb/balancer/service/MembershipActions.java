@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Adds and deletes servers and backends for the console, by the commands of the runtime socket. */
+/** Adds and deletes servers and backends for the console, using runtime API commands. */
 record MembershipActions(ProxyServer server) {
 
-    /** Nothing that would end a word or a command there. */
+    /** Excludes the characters that separate arguments or commands in the runtime API. */
     private static final Pattern WORD = Pattern.compile("[!-~&&[^;\\\\]]+");
 
-    /** Empty when this load balancer is not concerned. */
+    /** Executes the action. Returns empty if this load balancer does not have the backend. */
     Optional<Outcome> act(Action.Membership change) {
         String backend = change.backend();
         if (change.verb() != Action.MembershipVerb.ADD_BACKEND
@@ -23,7 +23,7 @@ record MembershipActions(ProxyServer server) {
         if (!WORD.matcher(backend).matches()
                 || !change.arguments().stream().allMatch(WORD.asMatchPredicate())) {
             return Optional.of(
-                    new Outcome(false, "a word is to be ASCII without spaces, ';' and '\\'"));
+                    new Outcome(false, "arguments must be ASCII without spaces, ';' and '\\'"));
         }
         String rest = String.join(" ", change.arguments());
         return Optional.of(
@@ -48,7 +48,7 @@ record MembershipActions(ProxyServer server) {
                         "New server registered.");
         if (outcome.done()) {
             String name = backend + "/" + words.getFirst();
-            // Each is refused, and harmless, where there is no such check.
+            // Each command fails harmlessly if the server has no such check.
             String _ = server.command("enable health " + name + "; enable agent " + name);
             if (!words.subList(1, words.size()).contains("disabled")) {
                 String _ = server.command("enable server " + name);

@@ -10,12 +10,12 @@ import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the {@link Porter} runs: {@code USER LOOPS OPTION... ERRAND}. No command for people. */
+/** Entry point of the worker that the privileged process runs for each request of a {@link Porter}. Internal; its arguments are {@code USER LOOPS OPTION... REQUEST}. */
 final class PorterMain {
 
     private PorterMain() {}
 
-    /** Starts the porter of a proxy that is about to be that user. */
+    /** Starts the privileged process for a proxy that is about to switch to the given user. */
     static Porter start(int user, int loops, Setup setup) throws IOException {
         List<String> words = new ArrayList<>();
         words.add(Integer.toString(user));

@@ -16,18 +16,14 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The processes of {@code program} sections, treated as HAProxy's master does (manual 3.7): {@code
- * SIGUSR1} when a reload replaces them or the proxy stops softly, {@code SIGTERM} when it ends.
- * None is restarted. Any thread.
- */
+/** Supervises the processes of {@code program} sections as HAProxy's master does (manual 3.7): {@code SIGUSR1} when a reload replaces them or on a soft stop, {@code SIGTERM} on exit. They are never restarted. Thread-safe. */
 final class Programs {
     private static final Logger LOG = LoggerFactory.getLogger(Programs.class);
 
     // Linux: signal(7).
     private static final int SIGUSR1 = 10;
 
-    /** By itself, by SIGINT, by SIGTERM. */
+    /** Exit statuses for a normal exit, SIGINT and SIGTERM. */
     private static final Set<Integer> ORDERLY_ENDS = Set.of(0, 130, 143);
 
     private final Path directory;
@@ -35,7 +31,7 @@ final class Programs {
     private final List<Started> running = new ArrayList<>();
     private boolean outlivesFailures;
 
-    /** Configurations taken up so far. */
+    /** The number of configurations applied so far. */
     private int generation;
 
     private static final class Started {
@@ -52,19 +48,13 @@ final class Programs {
         }
     }
 
-    /**
-     * @param failed hears the status of a program whose failure is to end the proxy
-     */
+    /** @param failed receives the exit status of a program whose failure must stop the proxy */
     Programs(Path directory, IntConsumer failed) {
         this.directory = directory;
         this.failed = failed;
     }
 
-    /**
-     * Takes a configuration up, at the start or on a reload.
-     *
-     * @return why programs could not be started
-     */
+    /** Applies a configuration, at startup or on reload. @return the errors of programs that could not be started */
     synchronized List<String> use(Lifecycle lifecycle, Map<String, String> environment) {
         generation++;
         outlivesFailures = lifecycle.outlivesFailures();
@@ -104,7 +94,7 @@ final class Programs {
                         .thenRunAsync(() -> ended(started), Thread::startVirtualThread);
     }
 
-    /** setpriv(1) changes the user and becomes the program: no process stays between. */
+    /** Returns the command line. setpriv(1) switches the user and execs the program, leaving no intermediate process. */
     private static List<String> command(Program program) {
         if (program.user() == null && program.group() == null) {
             return program.command();
@@ -148,7 +138,7 @@ final class Programs {
                 boolean _ = Processes.signal(Math.toIntExact(started.process.pid()), SIGUSR1);
             }
         } catch (SystemCallException refused) {
-            LOG.warn("program '{}' cannot be told to end: {}", started.name, refused.getMessage());
+            LOG.warn("program '{}' cannot be signalled: {}", started.name, refused.getMessage());
         }
     }
 

@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A load balancer at its desk. */
+/** The control socket operations of a load balancer. */
 final class ProxyAttendant implements Attendant {
 
     private final ProxyServer server;
     private final Files files;
 
-    /** The files of a load balancer's configuration. */
+    /** The configuration files of a load balancer. */
     interface Files {
-        /** Of those in force; absolute. */
+        /** Returns the absolute paths of the active files. */
         List<String> names();
 
-        /** Takes them up again, or leaves all as it is. */
+        /** Reloads the files, or leaves everything unchanged. */
         Reload reload();
 
-        /** What that would come to with other octets in one of them. */
+        /** Validates the configuration with new content for one file. */
         Reload check(Path file, byte[] octets);
     }
 
@@ -73,13 +73,13 @@ final class ProxyAttendant implements Attendant {
 
     private static String sentence(ServerVerb verb) {
         return switch (verb) {
-            case READY -> "takes part again";
-            case DRAIN -> "gets nobody new; those who are there stay";
-            case MAINTENANCE -> "gets nobody, and is not checked";
+            case READY -> "is back in rotation";
+            case DRAIN -> "gets no new clients; existing ones stay";
+            case MAINTENANCE -> "gets no traffic and is not checked";
         };
     }
 
-    /** As a runtime socket's {@code set server}, which answers only what it refuses. */
+    /** Runs the runtime API's {@code set server}, which prints nothing on success. */
     private Optional<Outcome> set(String backend, String name, String what, String done) {
         BackendRuntime running = server.engine().proxies().backend(backend);
         if (running == null

@@ -13,18 +13,14 @@ import io.aplomb.balancer.observability.stats.StatsSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** From the statistics of a load balancer to its part of the platform's picture. Pure. */
+/** Converts a load balancer's statistics to its status in the platform snapshot. */
 final class ProxyParts {
 
     private static final String HTTP = "http";
 
     private ProxyParts() {}
 
-    /**
-     * All that it serves, in the order of the configuration.
-     *
-     * @param configuration the files that it was started with
-     */
+    /** Returns the status of all frontends and backends, in configuration order. @param configuration the files that the process was started with */
     static ProxyPart of(StatsSnapshot snapshot, List<String> configuration) {
         List<FrontendPart> frontends = new ArrayList<>();
         List<BackendPart> backends = new ArrayList<>();
@@ -89,7 +85,7 @@ final class ProxyParts {
                 traffic(row, upstreamRequestRate(row)));
     }
 
-    /** Behind a frontend each request is a session of its own. */
+    /** Returns the request rate of a backend or server, where each HTTP request counts as a session. */
     private static long upstreamRequestRate(StatsRow row) {
         return row.text(Column.MODE).equals(HTTP) ? row.number(Column.RATE) : 0;
     }
@@ -114,9 +110,9 @@ final class ProxyParts {
                 row.number(Column.HRSP_5XX));
     }
 
-    /** {@code L7OK/200 in 1ms}, {@code L4CON in 0ms: Connection refused}; empty without a check. */
+    /** Describes the last check, as in {@code L7OK/200 in 1ms} or {@code L4CON in 0ms: Connection refused}; empty if there is no check. */
     private static String check(StatsRow row) {
-        // a star says that the next one is under way
+        // An asterisk means that the next check is in progress.
         String status = row.text(Column.CHECK_STATUS).replace("* ", "");
         if (status.isEmpty()) {
             return "";

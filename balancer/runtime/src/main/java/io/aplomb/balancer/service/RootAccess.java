@@ -16,33 +16,30 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What reloads still have of root once it is given up: a {@link Porter}, or nothing. */
+/** The root access that remains for reloads after privileges are dropped: a {@link Porter}, or none. */
 final class RootAccess {
 
     private volatile CompletableFuture<Void> starting = CompletableFuture.completedFuture(null);
     private volatile @Nullable Porter porter;
 
-    /** Why there is none where there should be one. Told when it is missed, not at each start. */
+    /** Why the privileged process could not be started. Reported when a reload needs it, not at every startup. */
     private volatile @Nullable String lack;
 
-    /** A reload that has the sockets of new lines from a binder. */
+    /** A reload that obtains the sockets of new bind lines from the given function. */
     interface Attempt {
         Reload with(Function<List<Bind>, InheritedSockets> binder);
     }
 
-    /**
-     * For a process that is going to be that user. Beside the start, which need not wait for the
-     * linking of system calls.
-     */
+    /** Starts the privileged process for a proxy that will switch to the given user. Runs in the background, so that startup does not wait for system calls to be linked. */
     void keep(int user, int threads, Setup setup) {
         int loops = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
         starting =
                 CompletableFuture.runAsync(
                         () -> start(user, loops, setup),
-                        Thread.ofPlatform().daemon().name("porter")::start);
+                        Thread.ofPlatform().daemon().name("privileged-start")::start);
     }
 
-    /** Before root is given up. */
+    /** Waits until the privileged process has started. Must be called before dropping root. */
     void awaitPorter() {
         starting.join();
     }
@@ -53,7 +50,7 @@ final class RootAccess {
             Renewal.from(started);
             porter = started;
         } catch (IOException refused) {
-            String why = "no porter has stayed root for reloads: " + refused.getMessage();
+            String why = "no privileged process is available for reloads: " + refused.getMessage();
             Renewal.from(
                     () -> {
                         throw new IOException(why, refused);
@@ -62,7 +59,7 @@ final class RootAccess {
         }
     }
 
-    /** Makes the attempt, and adds to its notices what root has not done. */
+    /** Runs the reload and adds warnings about privileged operations that failed. */
     Reload reload(Attempt attempt) {
         Renewal renewal = new Renewal();
         List<String> unbound = new ArrayList<>();
@@ -71,7 +68,8 @@ final class RootAccess {
         if (result.applied()) {
             renewal.settle();
         } else {
-            // Else the user could bind them after all.
+            // Report these only on failure; after a success, the unprivileged user was able to
+            // bind them.
             remarks.addAll(unbound);
         }
         List<Notice> notices = new ArrayList<>(result.notices());

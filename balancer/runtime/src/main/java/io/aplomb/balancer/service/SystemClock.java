@@ -2,7 +2,7 @@ package io.aplomb.balancer.service;
 
 import io.aplomb.base.Clock;
 
-/** The machine's clocks. */
+/** The system's monotonic and wall clocks. */
 enum SystemClock implements Clock {
     INSTANCE;
 

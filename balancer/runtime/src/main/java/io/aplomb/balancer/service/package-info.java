@@ -1,4 +1,4 @@
-/** Where configurations meet the data path: haproxy.cfg loaded, started, reloaded. */
+/** Connects the command line to the proxy: loads, starts and reloads its configuration. */
 @NullMarked
 package io.aplomb.balancer.service;
 

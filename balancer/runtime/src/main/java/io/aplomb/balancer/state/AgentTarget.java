@@ -3,13 +3,7 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.model.EndpointSpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a server's agent is and what it is told.
- *
- * @param address null for the server's own
- * @param port 0 for the server's own
- * @param send what is sent first, null for nothing
- */
+/** Address of a server's agent and the string sent to it. @param address null for the server's address @param port 0 for the server's port @param send the string sent after connecting, or null */
 public record AgentTarget(@Nullable EndpointSpec address, int port, @Nullable String send) {
 
     public CheckTarget place() {

@@ -2,21 +2,18 @@ package io.aplomb.balancer.state;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What became of a wish for a server. One per stream, reused; filled by {@link
- * BackendRuntime#assign}.
- */
+/** Result of server selection, filled in by {@link BackendRuntime#assign}. Each stream reuses one instance. Not thread-safe. */
 public final class Assignment {
 
-    /** How it ended. */
+    /** The kind of result. */
     public enum Outcome {
-        /** {@link #server()} has a slot for the request. */
+        /** The request holds a slot on {@link #server()}. */
         ASSIGNED,
-        /** {@link #ticket()} waits in a queue. */
+        /** The request waits in a queue with {@link #ticket()}. */
         QUEUED,
-        /** {@link #server()} has {@code maxqueue} requests waiting. */
+        /** The queue of {@link #server()} has reached {@code maxqueue}. */
         QUEUE_FULL,
-        /** No server is usable: 503. */
+        /** No server is usable, which results in a 503. */
         NO_SERVER
     }
 

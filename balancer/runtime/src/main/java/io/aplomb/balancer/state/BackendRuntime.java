@@ -23,11 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A backend that lives: its servers, its balancer, its queue.
- *
- * <p>Any thread. The lock is held for a choice or a change of state only, never while calling out.
- */
+/** Runtime state of a backend: its servers, balancer and queue. <p>Thread-safe. The lock is held only for a selection or a state change, never during a callback. */
 public final class BackendRuntime implements ProxyFacts {
 
     private final Proxy config;
@@ -53,13 +49,10 @@ public final class BackendRuntime implements ProxyFacts {
     private final DynamicCookies dynamicCookies;
     private final Outages outages;
 
-    /**
-     * Its predecessors in which requests wait that may not follow a reload. They share the slots of
-     * servers, and this set.
-     */
+    /** Predecessors that still hold queued requests which cannot follow a reload. All generations share this set and the server slots. */
     private volatile Set<BackendRuntime> formerWithWaiters = new CopyOnWriteArraySet<>();
 
-    /** When the next server that rests may be tried. */
+    /** Time at which the next suspended server may be tried. */
     private long wakeMs = Long.MAX_VALUE;
 
     private volatile int waiting;
@@ -117,7 +110,7 @@ public final class BackendRuntime implements ProxyFacts {
         return servers;
     }
 
-    /** The server of that name, or null. */
+    /** Returns the server with the given name, or null. */
     public @Nullable ServerRuntime server(String name) {
         for (ServerRuntime server : servers) {
             if (server.name().equals(name)) {
@@ -127,7 +120,7 @@ public final class BackendRuntime implements ProxyFacts {
         return null;
     }
 
-    /** Changes which servers it has. */
+    /** Modifies the server list. */
     void changeServers(Consumer<List<ServerRuntime>> change) {
         lock.lock();
         try {
@@ -144,7 +137,7 @@ public final class BackendRuntime implements ProxyFacts {
         grantFreeSlots();
     }
 
-    /** Whether frontends may choose it ({@code publish backend}). */
+    /** Returns whether frontends may select this backend ({@code publish backend}). */
     public boolean isPublished() {
         return published;
     }
@@ -153,13 +146,13 @@ public final class BackendRuntime implements ProxyFacts {
         published = now;
     }
 
-    /** Where its requests go for a server since a reload; null while they stay here. */
+    /** Returns the backend that has replaced this one in a reload, or null. */
     public @Nullable BackendRuntime successor() {
         BackendRuntime newest = lineage.newest();
         return newest == this ? null : newest;
     }
 
-    /** Whether its configuration is no longer in force. */
+    /** Returns whether this backend's configuration is no longer active. */
     public boolean isRetired() {
         return retired;
     }
@@ -171,7 +164,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Whether it has a server at an address where the other has none. */
+    /** Returns whether this backend has a server address that the other lacks. */
     public boolean reachesBeyond(BackendRuntime other) {
         Set<EndpointSpec> known =
                 other.servers.stream()
@@ -180,12 +173,12 @@ public final class BackendRuntime implements ProxyFacts {
         return servers.stream().anyMatch(server -> !known.contains(server.config().endpoint()));
     }
 
-    /** Those of its own configuration, also for requests that began under an earlier one. */
+    /** Returns the TLS contexts of this backend's configuration, which also apply to requests started under an earlier one. */
     public TlsContexts tls() {
         return tls;
     }
 
-    /** Has all who wait choose again, in the order of their queues. */
+    /** Redispatches all queued requests in queue order. */
     public void sendWaitersBack() {
         List<Leaving> sentBack = new ArrayList<>();
         lock.lock();
@@ -206,12 +199,12 @@ public final class BackendRuntime implements ProxyFacts {
         return counters;
     }
 
-    /** How long its sessions took. */
+    /** Returns the timing statistics of the sessions. */
     public StepTimes times() {
         return times;
     }
 
-    /** Streams now in the backend, waiting ones included. */
+    /** Returns the gauge of streams in the backend, including queued ones. */
     public Gauge sessions() {
         return sessions;
     }
@@ -224,37 +217,37 @@ public final class BackendRuntime implements ProxyFacts {
         return requestRate;
     }
 
-    /** TLS handshakes that resumed no session. */
+    /** Returns the rate of TLS handshakes that did not resume a session. */
     public Rate tlsKeyRates() {
         return tlsKeyRate;
     }
 
-    /** Load at which {@code minconn} servers reach their {@code maxconn}. */
+    /** Returns the load at which {@code minconn} servers reach their {@code maxconn}. */
     public int fullConn() {
         return fullConn;
     }
 
-    /** Its outlier ejection, circuit breaker and retry budget. */
+    /** Returns the outlier ejection, circuit breaker and retry budget. */
     public Safeguards safeguards() {
         return safeguards;
     }
 
-    /** Whether only backup servers are left. */
+    /** Returns whether only backup servers are usable. */
     public boolean onBackups() {
         return rotation.onBackups();
     }
 
-    /** Longest the backend's own queue ever was. */
+    /** Returns the peak length of the backend queue. */
     public int queueMaximum() {
         return queue.maximum();
     }
 
-    /** Those who wait until a server is up. */
+    /** Returns the accounting of requests held until a server is up. */
     public HeldRequests held() {
         return held;
     }
 
-    /** Requests that have waited for a server, and got one. */
+    /** Returns the number of queued requests that were granted a server. */
     public long granted() {
         lock.lock();
         try {
@@ -268,12 +261,12 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Monotonic time of the last session, -1 when there was none. */
+    /** Returns the monotonic time of the last session, or -1 if there was none. */
     public long lastSessionMs() {
         return lastSessionMs;
     }
 
-    /** Maxima start again from the present ({@code clear counters}). */
+    /** Resets the maximum values ({@code clear counters}). */
     public void clearMaxima() {
         sessions.clearMaximum();
         times.clearMaxima();
@@ -288,10 +281,7 @@ public final class BackendRuntime implements ProxyFacts {
         return clock;
     }
 
-    /**
-     * Counters of same-named servers go on (a reload), and their health where they are the same
-     * place checked in the same way.
-     */
+    /** Takes over the counters of same-named servers after a reload, and their health if address and checks are unchanged. */
     void continueFrom(BackendRuntime previous) {
         counters.continueFrom(previous.counters);
         times.continueFrom(previous.times);
@@ -327,10 +317,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /**
-     * Chooses a server and takes a slot of it, or a place in a queue. Ends in {@code result}; with
-     * {@link Assignment.Outcome#QUEUED} the waiter is called later, unless cancelled.
-     */
+    /** Selects a server and takes one of its slots, or queues the request, and stores the outcome in {@code result}. After {@link Assignment.Outcome#QUEUED}, the waiter is called later unless it is cancelled. */
     public void assign(Wish wish, Waiter waiter, Assignment result) {
         lock.lock();
         try {
@@ -340,7 +327,8 @@ public final class BackendRuntime implements ProxyFacts {
             lock.unlock();
         }
         if (result.outcome() == Assignment.Outcome.QUEUED) {
-            // Slots are given back without the lock: who did so meanwhile saw nobody waiting.
+            // Slots are released without the lock, so a concurrent release may have missed this
+            // waiter.
             grantFreeSlots();
         }
     }
@@ -351,7 +339,8 @@ public final class BackendRuntime implements ProxyFacts {
             take(preferred, wish, waiter, result);
             return;
         }
-        // While others wait all servers are full, and asking would only cost them their turns.
+        // While requests are queued, all servers are full, and a selection would only use up their
+        // turns.
         boolean allFull = waiting > 0 && part.balance() instanceof Balance.RoundRobin;
         ServerRuntime chosen = allFull ? null : rotation.pick(wish.selection());
         if (chosen != null) {
@@ -383,7 +372,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** A request was answered by a server that counts failures. */
+    /** Records a successful request on a server with {@code max-fails}. */
     void requestSucceeded(ServerRuntime server) {
         lock.lock();
         try {
@@ -395,7 +384,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** A request failed on a server that counts failures. */
+    /** Records a failed request on a server with {@code max-fails}. */
     void requestFailed(ServerRuntime server) {
         lock.lock();
         try {
@@ -407,7 +396,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Tells the balancer when a server begins or ends to rest. */
+    /** Updates the balancer when a server's suspension starts or ends. */
     private void settle(ServerRuntime server, LiveFailures failures) {
         boolean resting = failures.resting(nowMs());
         if (resting) {
@@ -448,12 +437,7 @@ public final class BackendRuntime implements ProxyFacts {
         return ticket;
     }
 
-    /**
-     * Leaves the queue (time-out, client gone). When the slot was granted meanwhile, the waiter is
-     * or will be called and must release it.
-     *
-     * @return its position for the logs
-     */
+    /** Removes a request from its queue after a timeout or a client abort. If a slot was granted meanwhile, the waiter has been or will be called and must release it. @return the queue position for the logs */
     public int cancel(Ticket ticket) {
         lock.lock();
         try {
@@ -472,14 +456,10 @@ public final class BackendRuntime implements ProxyFacts {
         return server == null ? queue : server.queue();
     }
 
-    /** One who leaves a queue, and its position for the logs. */
+    /** A ticket removed from a queue, with its position for the logs. */
     private record Leaving(Ticket ticket, int position) {}
 
-    /**
-     * Gives a slot back and hands it to who waits longest.
-     *
-     * @return how many are left on the server, before that
-     */
+    /** Releases a server slot and grants it to the next queued request. @return the number of sessions left on the server before that grant */
     public int release(ServerRuntime server) {
         int left = server.sessions().decrement();
         if (rotation.followsLoad()) {
@@ -491,7 +471,8 @@ public final class BackendRuntime implements ProxyFacts {
             }
         }
         if (!formerWithWaiters.isEmpty()) {
-            // First: they are few, and a busy successor would leave them nothing.
+            // Serve predecessors first: they have few waiters, which a busy successor would
+            // starve.
             formerWithWaiters.forEach(BackendRuntime::grantFreeSlots);
         }
         ServerRuntime heir = server.newest();
@@ -511,7 +492,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Hands out what slots the server has to those who wait. */
+    /** Grants the server's free slots to queued requests. */
     private void grantFreeSlots(ServerRuntime server) {
         List<Leaving> granted = new ArrayList<>();
         lock.lock();
@@ -528,7 +509,7 @@ public final class BackendRuntime implements ProxyFacts {
     private void collectGrants(ServerRuntime server, List<Leaving> granted) {
 
         while (true) {
-            // Only a server that takes new clients may empty the backend's queue.
+            // Only a server in rotation may take requests from the backend queue.
             WaitQueue source =
                     rotation.includes(server)
                             ? WaitQueue.moreUrgent(server.queue(), queue)
@@ -566,12 +547,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /**
-     * Lets something happen to a server's health (a check's end, a command) and publishes the
-     * result to the balancer.
-     *
-     * @return what the caller has to log and close
-     */
+    /** Applies a health event, such as a check result or a command, to a server and updates the balancer. @return the lines that the caller must log and the sessions that it must close */
     public HealthOutcome change(
             ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         List<Leaving> sentBack = new ArrayList<>();
@@ -587,7 +563,7 @@ public final class BackendRuntime implements ProxyFacts {
             lock.unlock();
         }
         sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
-        // Not to this one alone: a backup may have taken its place.
+        // Check all servers, since a backup may have replaced this one.
         grantFreeSlots();
         return outcome;
     }
@@ -611,7 +587,7 @@ public final class BackendRuntime implements ProxyFacts {
                 case HealthEffect.ShutdownBackupSessions _ ->
                         shutdownBackups = server.userWeight() > 0;
                 case HealthEffect.Log _ -> {
-                    // Below: the counts of a line are those after all changes.
+                    // Handled below, because log lines show the counts after all changes.
                 }
             }
         }
@@ -652,7 +628,7 @@ public final class BackendRuntime implements ProxyFacts {
         outages.observe(before, rotation.size() > 0, nowMs());
     }
 
-    /** Reads a server's health, consistently. */
+    /** Reads a server's health under the backend's lock. */
     public <T> T read(ServerRuntime server, Function<ServerHealth, T> question) {
         lock.lock();
         try {
@@ -662,7 +638,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** How long and how often the backend had no usable server. */
+    /** Returns the history of periods without a usable server. */
     public Outages outages() {
         return outages;
     }
@@ -678,7 +654,7 @@ public final class BackendRuntime implements ProxyFacts {
         publishQueues(server);
     }
 
-    /** A server has other places on the ring now. */
+    /** Updates the balancer after a server's hash ring positions have changed. */
     void placeAnew() {
         lock.lock();
         try {
@@ -688,7 +664,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    /** Offers the balancer the servers in rotation: the active ones, else the backups. */
+    /** Passes the servers in rotation to the balancer: the active ones, or else the backups. */
     private void refresh() {
         if (servers.stream().noneMatch(Ejections::serves)) {
             // A server that often fails is better than none.

@@ -8,7 +8,7 @@ import io.aplomb.balancer.upstream.balance.Balancers;
 import io.aplomb.balancer.upstream.balance.HashFunction;
 import io.aplomb.balancer.upstream.balance.KeyHash;
 
-/** From the configured algorithm to the one that runs. */
+/** Factory that creates the balancer for a backend's configured algorithm. */
 final class BalancerChoice {
 
     private BalancerChoice() {}

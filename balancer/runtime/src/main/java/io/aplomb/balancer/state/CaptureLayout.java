@@ -13,12 +13,12 @@ public final class CaptureLayout {
         responseLengths = declared.response().stream().mapToInt(Captures.Slot::maxLength).toArray();
     }
 
-    /** Characters each request slot keeps; not to be changed. */
+    /** Returns the maximum characters of each request slot. The caller must not modify the array. */
     public int[] requestLengths() {
         return requestLengths;
     }
 
-    /** Characters each response slot keeps; not to be changed. */
+    /** Returns the maximum characters of each response slot. The caller must not modify the array. */
     public int[] responseLengths() {
         return responseLengths;
     }

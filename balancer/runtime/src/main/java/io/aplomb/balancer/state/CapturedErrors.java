@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
-/** The last malformed request of each frontend and response of each backend. Any thread. */
+/** The last malformed request of each frontend and the last malformed response of each backend. Thread-safe. */
 public final class CapturedErrors {
 
-    /** Of a message: the usual limit of a head. */
+    /** Maximum bytes captured per message, equal to the default head size limit. */
     public static final int MAX_BYTES = 16_384;
 
     private final Map<String, Event> last = new LinkedHashMap<>();
@@ -17,23 +17,14 @@ public final class CapturedErrors {
 
     /** A frontend, backend or server. */
     public record Party(String name, int id) {
-        /** One that was not chosen yet. */
+        /** Placeholder for a backend or server that has not been selected yet. */
         public static final Party NONE = new Party("<NONE>", -1);
     }
 
-    /**
-     * A message head that was refused.
-     *
-     * @param position of the line that is wrong
-     * @param octets one a character
-     */
+    /** A rejected message head. @param position offset of the invalid line @param octets the raw head, one byte per char */
     public record Head(String violation, int position, String octets) {}
 
-    /**
-     * When it came, and between whom.
-     *
-     * @param source the client's address and port
-     */
+    /** A captured error with its time and the proxies involved. @param source the client's address and port */
     public record Event(
             long number,
             Instant time,
@@ -46,19 +37,19 @@ public final class CapturedErrors {
             return server.equals(Party.NONE);
         }
 
-        /** Who keeps it. */
+        /** Returns the proxy under which the event is stored. */
         public Party proxy() {
             return isRequest() ? frontend : backend;
         }
     }
 
-    /** Keeps an event, which is made of its number, in the place of its proxy's former one. */
+    /** Creates an event with the next number and stores it, replacing the proxy's previous one. */
     public synchronized void add(LongFunction<Event> numbered) {
         Event event = numbered.apply(total++);
         last.put((event.isRequest() ? "request " : "response ") + event.proxy().name(), event);
     }
 
-    /** How many there were. */
+    /** Returns the total number of events captured. */
     public synchronized long total() {
         return total;
     }

@@ -4,15 +4,10 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a server is checked.
- *
- * @param address null for the server's own
- * @param port 0 for the one of the address, or the server's own
- */
+/** Address at which a server is checked. @param address null for the server's address @param port 0 for the port of that address, or else the server's port */
 public record CheckTarget(@Nullable EndpointSpec address, int port) {
 
-    /** At another address; a port that was written with the former one stays. */
+    /** Returns a copy with another IP address, keeping any port of the previous address. */
     public CheckTarget withAddress(IpAddress ip) {
         return new CheckTarget(
                 new EndpointSpec.Inet(
@@ -20,7 +15,7 @@ public record CheckTarget(@Nullable EndpointSpec address, int port) {
                 port);
     }
 
-    /** What this says, and what the other says where this is silent. */
+    /** Returns the other target, overridden by the values that this one specifies. */
     public CheckTarget over(CheckTarget other) {
         CheckTarget moved =
                 address instanceof EndpointSpec.Inet(IpAddress ip, int _) && ip != null

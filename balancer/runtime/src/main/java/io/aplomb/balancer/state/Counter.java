@@ -2,10 +2,7 @@ package io.aplomb.balancer.state;
 
 import io.aplomb.balancer.expr.facts.TlsFacts;
 
-/**
- * What is counted of a frontend, a backend, a server or a listener; names follow the statistics
- * columns of management.txt 9.1 where there is one.
- */
+/** The counters of a frontend, backend, server or listener. Each comment names the statistics column of management.txt 9.1, if there is one. */
 public enum Counter {
     /** {@code stot}: sessions (frontend: accepted; backend and server: assigned). */
     SESSIONS,
@@ -61,11 +58,11 @@ public enum Counter {
     INTERCEPTED,
     /** {@code wrew}: header rewrites that failed. */
     FAILED_REWRITES,
-    /** {@code comp_in}: octets of bodies given to the compressor. */
+    /** {@code comp_in}: body bytes passed to the compressor. */
     COMPRESSOR_IN,
-    /** {@code comp_out}: octets it made of them. */
+    /** {@code comp_out}: bytes that the compressor produced. */
     COMPRESSOR_OUT,
-    /** {@code comp_byp}: octets that went around it. */
+    /** {@code comp_byp}: bytes that bypassed the compressor. */
     COMPRESSOR_BYPASSED,
     /** {@code comp_rsp}: responses compressed. */
     COMPRESSED_RESPONSES,
@@ -85,19 +82,17 @@ public enum Counter {
     TLS_CACHE_MISSES,
     /** {@code ssl_failed_handshake}. */
     TLS_FAILURES,
-    /** {@code h1_bytes_in}: octets as they were on the wire, without TLS. */
+    /** {@code h1_bytes_in}: wire bytes, excluding TLS overhead. */
     H1_BYTES_IN,
     /** {@code h1_bytes_out}. */
     H1_BYTES_OUT,
-    /** Those of a frontend's {@link #REQUESTS} that are over. */
+    /** A frontend's {@link #REQUESTS} that have finished. */
     ENDED_REQUESTS,
-    /**
-     * Requests that ended in a frontend's {@code tcp-request content} rules; not among REQUESTS.
-     */
+    /** Requests ended by a frontend's {@code tcp-request content} rules; not included in REQUESTS. */
     UNADMITTED_REQUESTS,
-    /** Bytes of HTTP/1 tunnels that were read by splicing; not among H1_BYTES_IN. */
+    /** Bytes of HTTP/1 tunnels read by splicing; not included in H1_BYTES_IN. */
     H1_SPLICED_IN,
-    /** The same, written. */
+    /** Bytes of HTTP/1 tunnels written by splicing. */
     H1_SPLICED_OUT,
     /** {@code h2_headers_rcvd}. */
     H2_HEADERS,
@@ -121,38 +116,38 @@ public enum Counter {
     H2_CONNECTIONS,
     /** {@code h2_backend_total_streams}. */
     H2_STREAMS,
-    /** Those of {@link #H2_CONNECTIONS} that are closed. */
+    /** The {@link #H2_CONNECTIONS} that have closed. */
     H2_ENDED_CONNECTIONS,
-    /** Those of {@link #H2_STREAMS} that are closed. */
+    /** The {@link #H2_STREAMS} that have closed. */
     H2_ENDED_STREAMS,
     /** {@code eject_tot}: ejections of outliers. */
     EJECTIONS,
     /** {@code circuit_trips}: times the circuit breaker opened. */
     CIRCUIT_TRIPS,
-    /** {@code circuit_denied}: requests it refused. */
+    /** {@code circuit_denied}: requests rejected by the circuit breaker. */
     CIRCUIT_DENIED,
     /** {@code retry_denied}: retries beyond the budget. */
     RETRIES_DENIED,
-    /** {@code mirror_tot}: requests of which this backend was to get a copy. */
+    /** {@code mirror_tot}: requests selected for mirroring to this backend. */
     COPIES,
-    /** {@code mirror_drop}: those of them that were not copied. */
+    /** {@code mirror_drop}: selected requests that were not mirrored. */
     COPIES_DROPPED,
     /** {@code hold_tot}: requests that waited for a server to come up. */
     HOLDS,
-    /** {@code hold_fail}: those of them that got none, and those there was no room for. */
+    /** {@code hold_fail}: held requests that got no server, and requests that exceeded the hold limits. */
     HOLDS_FAILED;
 
     private static final Counter[] BY_HUNDRED = {
         RESPONSES_OTHER, RESPONSES_1XX, RESPONSES_2XX, RESPONSES_3XX, RESPONSES_4XX, RESPONSES_5XX
     };
 
-    /** The counter of an HTTP status. */
+    /** Returns the counter for an HTTP status. */
     public static Counter ofStatus(int status) {
         int hundred = status / 100;
         return hundred >= 1 && hundred <= 5 ? BY_HUNDRED[hundred] : RESPONSES_OTHER;
     }
 
-    /** The counter of a handshake that has ended. */
+    /** Returns the counter for a finished TLS handshake. */
     public static Counter ofHandshake(TlsFacts tls) {
         if (!tls.handshakeDone()) {
             return TLS_FAILURES;

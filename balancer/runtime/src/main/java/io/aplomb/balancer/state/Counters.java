@@ -3,17 +3,12 @@ package io.aplomb.balancer.state;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/**
- * The counters of one object, one row per event loop so that counting never contends.
- *
- * <p>{@link #add} is for the thread that owns the row; {@link #sum} and {@link #clear} are for any
- * thread. A sum taken while loops count is some value between the true ones before and after.
- */
+/** The counters of one object, with one row per event loop to avoid contention. <p>Only the loop that owns a row may call {@link #add}; any thread may call {@link #sum} and {@link #clear}. A concurrent sum lies between the true values before and after the call. */
 public final class Counters {
 
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
 
-    /** Keeps the rows of two loops off a common cache line. */
+    /** Prevents false sharing between the rows of two loops. */
     private static final int PADDING = 16;
 
     private static final Counter[] ALL = Counter.values();
@@ -23,9 +18,7 @@ public final class Counters {
 
     private final long[] cleared = new long[ALL.length];
 
-    /**
-     * @param loops how many event loops count; row numbers are 0..loops-1
-     */
+    /** Creates zeroed counters. @param loops the number of event loops; rows are numbered from 0 */
     public Counters(int loops) {
         rows = new long[loops][ALL.length + PADDING];
     }
@@ -42,12 +35,12 @@ public final class Counters {
         add(loop, counter, 1);
     }
 
-    /** The total since the start or the last {@link #clear}. */
+    /** Returns the total since startup or the last {@link #clear}. */
     public long sum(Counter counter) {
         return total(counter) - (long) CELL.getOpaque(cleared, counter.ordinal());
     }
 
-    /** The total since the start, whatever was cleared: what rates are computed from. */
+    /** Returns the total since startup, ignoring {@link #clear}. Rates are computed from it. */
     public long total(Counter counter) {
         int index = counter.ordinal();
         long total = 0;
@@ -57,17 +50,14 @@ public final class Counters {
         return total;
     }
 
-    /** Counts from zero again, without writing into the loops' rows. */
+    /** Resets the sums to zero without writing to the loops' rows. */
     public void clear() {
         for (Counter counter : ALL) {
             CELL.setOpaque(cleared, counter.ordinal(), total(counter));
         }
     }
 
-    /**
-     * Shares the rows of a predecessor, before any loop counts here (a reload): what its sessions
-     * still bring is counted too.
-     */
+    /** Shares the rows of the predecessor from before a reload, so that its remaining sessions are still counted. Must be called before any loop uses this object. */
     void continueFrom(Counters previous) {
         rows = previous.rows;
         for (Counter counter : ALL) {

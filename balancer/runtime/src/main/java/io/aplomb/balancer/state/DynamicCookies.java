@@ -3,7 +3,7 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.model.CookiePersistence;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a backend makes cookie values of addresses, and with which secret. Any thread. */
+/** A backend's setting for deriving cookie values from server addresses, and the secret key for it. Thread-safe. */
 public final class DynamicCookies {
     private volatile boolean enabled;
     private volatile @Nullable String key;
@@ -13,7 +13,7 @@ public final class DynamicCookies {
         key = cookie == null ? null : cookie.dynamicKey();
     }
 
-    /** The secret; null while no values are made. */
+    /** Returns the secret key, or null while dynamic cookies are disabled. */
     public @Nullable String key() {
         return enabled ? key : null;
     }

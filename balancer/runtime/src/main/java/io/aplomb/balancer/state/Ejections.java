@@ -6,15 +6,12 @@ import io.aplomb.balancer.upstream.resilience.OutlierHistory;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Takes the outliers of a backend out of its rotation, and back in. Any thread; its monitor is
- * taken before the backend's lock.
- */
+/** Removes a backend's outliers from rotation and restores them later. Thread-safe; its monitor is acquired before the backend's lock. */
 public final class Ejections {
     private final BackendRuntime backend;
     private final Resilience.Ejection settings;
 
-    /** At first due, as servers may have been ejected before a reload. */
+    /** Initially due, because servers may have been ejected before a reload. */
     private volatile long nextReturnMs = Long.MIN_VALUE;
 
     Ejections(BackendRuntime backend, Resilience.Ejection settings) {
@@ -22,7 +19,7 @@ public final class Ejections {
         this.settings = settings;
     }
 
-    /** An attempt on a server failed; returns whether that ejects it. */
+    /** Records a failed attempt on a server and returns whether it caused an ejection. */
     public synchronized boolean failed(ServerRuntime server, long nowMs, BackendLog log) {
         OutlierHistory history = server.feedback().outlier();
         if (!history.failed(settings, nowMs)
@@ -47,14 +44,14 @@ public final class Ejections {
         return true;
     }
 
-    /** Before a choice: takes back the servers whose time is over. */
+    /** Restores the servers whose ejection has expired. Called before each selection. */
     public void review(long nowMs, BackendLog log) {
         if (nowMs >= nextReturnMs) {
             takeBack(nowMs, log);
         }
     }
 
-    /** How many servers are ejected now. */
+    /** Returns the number of currently ejected servers. */
     public int current() {
         return count(ServerRuntime::isEjected);
     }
@@ -81,7 +78,7 @@ public final class Ejections {
         return (int) backend.servers().stream().filter(which).count();
     }
 
-    /** Whether it can take new clients. */
+    /** Returns whether the server can accept new clients. */
     static boolean serves(ServerRuntime server) {
         return server.usable() && server.effectiveWeight() > 0;
     }

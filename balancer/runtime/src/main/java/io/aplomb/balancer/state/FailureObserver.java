@@ -1,6 +1,6 @@
 package io.aplomb.balancer.state;
 
-/** Counts failures of live requests for {@code max-fails}; tells whoever else observes too. */
+/** Observer that counts failed live requests for {@code max-fails} and forwards all events to the next observer. */
 record FailureObserver(BackendRuntime backend, ServerRuntime server, TrafficObserver next)
         implements TrafficObserver {
 

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A frontend that lives. Any thread. */
+/** Runtime state of a frontend. Thread-safe. */
 public final class FrontendRuntime implements ProxyFacts {
 
-    /** What new connections find. */
+    /** The listening state. */
     public enum State {
         OPEN,
-        /** Listening stopped by the administrator ({@code disable frontend}). */
+        /** Suspended by an operator ({@code disable frontend}). */
         PAUSED,
-        /** Ended for good ({@code shutdown frontend}) or draining. */
+        /** Stopped permanently ({@code shutdown frontend}) or draining. */
         STOPPED
     }
 
@@ -61,7 +61,7 @@ public final class FrontendRuntime implements ProxyFacts {
                 part.binds().stream().map(bind -> new ListenerRuntime(bind, this, loops)).toList();
     }
 
-    /** One listening address with counters of its own. */
+    /** Runtime state of one listening address, with its own counters. */
     public static final class ListenerRuntime implements ListenerFacts {
         private final Bind bind;
         private final FrontendRuntime frontend;
@@ -87,7 +87,7 @@ public final class FrontendRuntime implements ProxyFacts {
             return counters;
         }
 
-        /** Counts in the frontend, and here too where anybody looks at it. */
+        /** Adds to the frontend's counter, and to this listener's if socket statistics are enabled. */
         public void count(int loop, Counter counter, long amount) {
             frontend.counters.add(loop, counter, amount);
             if (isCounted()) {
@@ -95,14 +95,12 @@ public final class FrontendRuntime implements ProxyFacts {
             }
         }
 
-        /** Whether anybody looks at its counters ({@code option socket-stats}). */
+        /** Returns whether per-listener statistics are enabled ({@code option socket-stats}). */
         public boolean isCounted() {
             return frontend.part.socketStats();
         }
 
-        /**
-         * Whether its connections have to end: the address is given up, or admits on other terms.
-         */
+        /** Returns whether its connections must end, because the address was removed or its admission settings changed. */
         public boolean isClosed() {
             return closed;
         }
@@ -116,7 +114,7 @@ public final class FrontendRuntime implements ProxyFacts {
             gauge.continueFrom(previous.gauge);
         }
 
-        /** Connections now accepted by this address. */
+        /** Returns the gauge of open connections on this address. */
         public Gauge gauge() {
             return gauge;
         }
@@ -150,7 +148,7 @@ public final class FrontendRuntime implements ProxyFacts {
         return part;
     }
 
-    /** How many lines it has logged. */
+    /** Returns the count of logged lines. */
     public AtomicLong logLines() {
         return logLines;
     }
@@ -167,7 +165,7 @@ public final class FrontendRuntime implements ProxyFacts {
         return counters;
     }
 
-    /** Client connections now open. */
+    /** Returns the gauge of open client connections. */
     public Gauge openConnections() {
         return connections;
     }
@@ -184,7 +182,7 @@ public final class FrontendRuntime implements ProxyFacts {
         return requestRate;
     }
 
-    /** TLS handshakes that resumed no session. */
+    /** Returns the rate of TLS handshakes that did not resume a session. */
     public Rate tlsKeyRates() {
         return tlsKeyRate;
     }
@@ -193,22 +191,22 @@ public final class FrontendRuntime implements ProxyFacts {
         return tlsResumptionRate;
     }
 
-    /** Octets sent to clients within about the last second, as far as they are booked. */
+    /** Returns the bytes counted as sent to clients in about the last second. */
     public long bytesOutRate(long nowMs) {
         return bytesOutRate.perSecond(nowMs);
     }
 
-    /** Octets given to the compressor within about the last second. */
+    /** Returns the compressor's input bytes in about the last second. */
     public long compressorInRate(long nowMs) {
         return compressorInRate.perSecond(nowMs);
     }
 
-    /** Octets the compressor gave within about the last second. */
+    /** Returns the compressor's output bytes in about the last second. */
     public long compressorOutRate(long nowMs) {
         return compressorOutRate.perSecond(nowMs);
     }
 
-    /** Closes a second of all rates; once a second, from the housekeeping thread. */
+    /** Advances all rates. The housekeeping thread calls this once a second. */
     void tick(long nowMs) {
         connectionRate.tick(nowMs);
         sessionRate.tick(nowMs);
@@ -224,12 +222,12 @@ public final class FrontendRuntime implements ProxyFacts {
         return state;
     }
 
-    /** Set by the engine once its sockets follow. */
+    /** Sets the state. The engine calls this after it has changed the sockets accordingly. */
     public void state(State newState) {
         state = newState;
     }
 
-    /** Concurrent connections allowed; {@code set maxconn frontend} may have changed it. */
+    /** Returns the connection limit, which {@code set maxconn frontend} may have changed. */
     public int maxConn() {
         return maxConn;
     }
@@ -238,7 +236,7 @@ public final class FrontendRuntime implements ProxyFacts {
         maxConn = limit;
     }
 
-    /** Maxima start again from the present ({@code clear counters}). */
+    /** Resets the maximum values ({@code clear counters}). */
     public void clearMaxima() {
         connections.clearMaximum();
         connectionRate.clearMaximum();
@@ -247,7 +245,7 @@ public final class FrontendRuntime implements ProxyFacts {
         tlsKeyRate.clearMaximum();
     }
 
-    /** Counters and rates go on where those of the same frontend were before a reload. */
+    /** Takes over the counters and rates of the same frontend from before a reload. */
     void continueFrom(FrontendRuntime previous) {
         counters.continueFrom(previous.counters);
         connections.continueFrom(previous.connections);

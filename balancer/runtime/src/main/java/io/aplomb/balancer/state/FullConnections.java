@@ -9,10 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The default of {@code fullconn} (manual 4.2): a tenth of the connections that all frontends which
- * may branch to a backend can have. Names computed for each request cannot be known.
- */
+/** Computes the default {@code fullconn} (manual 4.2): a tenth of the combined {@code maxconn} of all frontends that can route to a backend. Backend names computed per request are ignored. */
 final class FullConnections {
 
     private static final int SHARE = 10;
@@ -43,7 +40,7 @@ final class FullConnections {
         return names;
     }
 
-    /** At least 1. */
+    /** Returns the default for a backend, which is at least 1. */
     int of(Proxy backend) {
         int reaching = connections.getOrDefault(backend.name(), 0);
         return Math.max(1, Math.ceilDiv(reaching, SHARE));

@@ -2,7 +2,7 @@ package io.aplomb.balancer.state;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** How many of something there are now and were at most; shared by all event loops. */
+/** A current count and its peak value, shared by all event loops. Thread-safe. */
 public final class Gauge {
 
     /** Replaced only before any loop sees this object. */
@@ -10,14 +10,14 @@ public final class Gauge {
 
     private volatile int maximum;
 
-    /** One more; returns the number with it. */
+    /** Increments the count and returns the new value. */
     public int increment() {
         int now = current.incrementAndGet();
         raiseMaximum(now);
         return now;
     }
 
-    /** One more unless that would exceed the limit (0: no limit). */
+    /** Increments the count unless that would exceed the limit; 0 means no limit. */
     public boolean tryIncrement(int limit) {
         while (true) {
             int now = current.get();
@@ -31,7 +31,7 @@ public final class Gauge {
         }
     }
 
-    /** One less; returns what is left. */
+    /** Decrements the count and returns the new value. */
     public int decrement() {
         return current.decrementAndGet();
     }
@@ -44,12 +44,12 @@ public final class Gauge {
         return maximum;
     }
 
-    /** The maximum starts again from the present ({@code clear counters}). */
+    /** Resets the maximum to the current value ({@code clear counters}). */
     public void clearMaximum() {
         maximum = current.get();
     }
 
-    /** Counts together with a predecessor, whose sessions go on after a reload. */
+    /** Shares the count of a predecessor, whose sessions continue after a reload. */
     void continueFrom(Gauge previous) {
         current = previous.current;
         maximum = previous.maximum;

@@ -4,7 +4,7 @@ import io.aplomb.balancer.upstream.health.HealthEffect.Mailed;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
 import java.util.List;
 
-/** What is left to do after a change of a server's health, outside of the backend's lock. */
+/** Actions that remain to be performed outside the backend's lock after a server's health has changed. */
 public record HealthOutcome(
         List<Line> lines,
         boolean shutdownSessions,
@@ -17,6 +17,6 @@ public record HealthOutcome(
         lines = List.copyOf(lines);
     }
 
-    /** A whole log line. */
+    /** A complete log line. */
     public record Line(Severity severity, String text, Mailed mailed) {}
 }

@@ -3,34 +3,29 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.model.Holding;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The room a backend has for requests that wait until a server is up ({@code option hold}). Any
- * thread.
- */
+/** Accounting of the requests that a backend holds until a server is up ({@code option hold}). Thread-safe. */
 public final class HeldRequests {
 
     private volatile @Nullable Holding limits;
     private int requests;
     private long bytes;
 
-    /**
-     * @param limits null where nothing is held
-     */
+    /** Creates the accounting. @param limits null if requests are not held */
     HeldRequests(@Nullable Holding limits) {
         this.limits = limits;
     }
 
-    /** The limits, null where nothing is held. */
+    /** Returns the limits, or null if requests are not held. */
     public @Nullable Holding limits() {
         return limits;
     }
 
-    /** A backend that had no server has got one. */
+    /** Sets the limits once a backend without servers has gained one. */
     void limits(@Nullable Holding newLimits) {
         limits = newLimits;
     }
 
-    /** Takes a request of that size in, if there is room; it must {@link #leave} again. */
+    /** Admits a request of the given size if the limits allow it. An admitted request must call {@link #leave}. */
     public synchronized boolean enter(long size) {
         if (limits == null
                 || requests >= limits.maxRequests()
@@ -42,13 +37,13 @@ public final class HeldRequests {
         return true;
     }
 
-    /** Lets a request of that size go. */
+    /** Releases a request of the given size. */
     public synchronized void leave(long size) {
         requests--;
         bytes -= size;
     }
 
-    /** How many wait now. */
+    /** Returns the number of held requests. */
     public synchronized int requests() {
         return requests;
     }

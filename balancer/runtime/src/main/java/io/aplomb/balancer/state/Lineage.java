@@ -1,10 +1,6 @@
 package io.aplomb.balancer.state;
 
-/**
- * Leads from an object to the one that has its place after any number of reloads. All of them share
- * it: with a link from each to the next, one long session would keep every later configuration in
- * memory. Any thread.
- */
+/** Shared reference from all generations of an object to its latest replacement across reloads. With a link from each generation to the next, one long session would keep every later configuration in memory. Thread-safe. */
 public final class Lineage<T> {
 
     private volatile T newest;
@@ -17,7 +13,7 @@ public final class Lineage<T> {
         return newest;
     }
 
-    /** The heir has to be ready for use: other threads find it at once. */
+    /** Publishes a successor, which must be fully initialized because other threads see it immediately. */
     public void passTo(T heir) {
         newest = heir;
     }

@@ -7,19 +7,17 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Where the loops find their own and each other's pool of connections to a server. Any thread. */
+/** Registry of the per-loop connection pools of one server. Thread-safe. */
 public final class LoopPools {
 
     private final AtomicReferenceArray<@Nullable PoolFigures> byLoop;
     private final Set<Multiplexed> multiplexed = ConcurrentHashMap.newKeySet();
 
-    /**
-     * A connection of HTTP/2 or multiplexed FastCGI, which stays with its loop and is in no pool.
-     */
+    /** An HTTP/2 or multiplexed FastCGI connection, which stays on its loop and is not pooled. */
     public interface Multiplexed {
         int loopIndex();
 
-        /** Any thread. */
+        /** Closes the connection if it has no streams. Callable from any thread. */
         void closeIfIdle();
     }
 
@@ -31,34 +29,34 @@ public final class LoopPools {
         return byLoop.length();
     }
 
-    /** Null until that loop has sent the server a request. */
+    /** Returns a loop's pool, or null until that loop has sent a request to the server. */
     public @Nullable PoolFigures of(int loop) {
         return byLoop.get(loop);
     }
 
-    /** On that loop, once. */
+    /** Registers a loop's pool. Called once, on that loop. */
     public void enter(int loop, PoolFigures pool) {
         byLoop.set(loop, pool);
     }
 
-    /** Those that have no streams; each adds and removes itself. */
+    /** Returns the idle multiplexed connections. Each adds and removes itself. */
     public Set<Multiplexed> multiplexed() {
         return multiplexed;
     }
 
-    /** Idle connections that HAProxy calls safe. */
+    /** Returns the number of idle connections that HAProxy calls safe. */
     public int proven() {
         return each(PoolFigures::proven).sum() + multiplexed.size();
     }
 
-    /** Idle connections of each loop, in their order. */
+    /** Returns the number of idle connections of each loop, in loop order. */
     public IntStream idle() {
         int[] counts = each(PoolFigures::idle).toArray();
         multiplexed.forEach(connection -> counts[connection.loopIndex()]++);
         return IntStream.of(counts);
     }
 
-    /** A figure for each loop, in their order. */
+    /** Returns a metric for each loop, in loop order. */
     public IntStream each(ToIntFunction<PoolFigures> figure) {
         return IntStream.range(0, loops())
                 .map(

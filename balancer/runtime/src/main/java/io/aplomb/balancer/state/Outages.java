@@ -1,6 +1,6 @@
 package io.aplomb.balancer.state;
 
-/** When a backend last changed between up and down, how often it went down and for how long. */
+/** Downtime history of a backend: its last state change, number of outages and total downtime. Thread-safe. */
 public final class Outages {
 
     private long lastChangeMs;
@@ -12,7 +12,7 @@ public final class Outages {
         lastChangeMs = nowMs;
     }
 
-    /** Goes on with the history of a predecessor (a reload). */
+    /** Takes over the history from before a reload. */
     synchronized void continueFrom(Outages previous, boolean usableNow, long nowMs) {
         synchronized (previous) {
             lastChangeMs = previous.lastChangeMs;
@@ -38,17 +38,17 @@ public final class Outages {
         lastChangeMs = nowMs;
     }
 
-    /** Columns Dwn of the backend's line. */
+    /** Returns the number of outages (column Dwn). */
     public synchronized long timesDown() {
         return timesDown;
     }
 
-    /** Seconds since the last change. */
+    /** Returns the seconds since the last state change. */
     public synchronized long sinceLastChangeSeconds(long nowMs) {
         return (nowMs - lastChangeMs) / 1_000;
     }
 
-    /** Seconds without a usable server, the present outage included. */
+    /** Returns the total seconds without a usable server, including the current outage. */
     public synchronized long downTimeSeconds(long nowMs) {
         return (downTimeMs + (down ? nowMs - lastChangeMs : 0)) / 1_000;
     }

@@ -1,17 +1,17 @@
 package io.aplomb.balancer.state;
 
-/** What one loop's pool of connections to a server tells. Any thread; it may be a moment old. */
+/** Metrics of one loop's connection pool for a server. Readable from any thread, but possibly slightly stale. */
 public interface PoolFigures {
 
-    /** Connections that wait for a request. */
+    /** Returns the number of idle connections. */
     int idle();
 
-    /** Those of them that have been reused before, which HAProxy calls safe. */
+    /** Returns the number of idle connections that have been reused before, which HAProxy calls safe. */
     int proven();
 
-    /** Most that were in use at a time since the last purge. */
+    /** Returns the peak number of connections in use since the last purge. */
     int peak();
 
-    /** How many are thought to be needed. */
+    /** Returns the estimated number of connections needed. */
     int needed();
 }

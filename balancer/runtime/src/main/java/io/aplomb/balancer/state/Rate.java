@@ -2,18 +2,12 @@ package io.aplomb.balancer.state;
 
 import java.util.function.LongSupplier;
 
-/**
- * Events a second, computed from a counter that only grows, so that counting itself costs nothing.
- *
- * <p>As HAProxy's frequency counters do, the rate is the present second's count plus the previous
- * second's share that still lies within the last 1,000 ms. {@link #tick} is called once a second by
- * the housekeeping thread; reading is for any thread.
- */
+/** Events per second, derived from a monotonic counter so that counting has no extra cost. <p>As in HAProxy's frequency counters, the rate is the current second's count plus the part of the previous second's count that falls within the last 1,000 ms. The housekeeping thread calls {@link #tick} once a second. Thread-safe. */
 public final class Rate {
 
     private static final long PERIOD_MS = 1_000;
 
-    /** Long enough for a share of few events to mean something. */
+    /** Long enough for ratios of rare events to be meaningful. */
     private static final long SPAN_MS = 10_000;
 
     private final LongSupplier total;
@@ -23,7 +17,7 @@ public final class Rate {
     private long maximum;
     private Spans spans;
 
-    /** The counts at which the present span and the one before it began. */
+    /** The counter values at the start of the current and of the previous span. */
     private record Spans(long beganMs, long totalAtPresent, long totalAtFormer) {}
 
     public Rate(LongSupplier total, long nowMs) {
@@ -33,11 +27,7 @@ public final class Rate {
         this.spans = new Spans(nowMs, totalAtTick, totalAtTick);
     }
 
-    /**
-     * Closes a second.
-     *
-     * @param nowMs monotonic
-     */
+    /** Ends the current one-second period. @param nowMs the monotonic time */
     public synchronized void tick(long nowMs) {
         long now = total.getAsLong();
         long elapsedMs = Math.max(1, nowMs - tickMs);
@@ -50,12 +40,12 @@ public final class Rate {
         }
     }
 
-    /** Events of the last ten to twenty seconds; rates that tick together agree on how many. */
+    /** Returns the events of the last ten to twenty seconds. Rates that tick together cover the same interval. */
     public synchronized long lately() {
         return total.getAsLong() - spans.totalAtFormer;
     }
 
-    /** Events within about the last second. */
+    /** Returns the events of about the last second. */
     public synchronized long perSecond(long nowMs) {
         long remainingMs = Math.max(0, PERIOD_MS - (nowMs - tickMs));
         long rate = total.getAsLong() - totalAtTick + previousCount * remainingMs / PERIOD_MS;
@@ -63,7 +53,7 @@ public final class Rate {
         return rate;
     }
 
-    /** Goes on where the rate of a predecessor stood, whose count this one's goes on from. */
+    /** Takes over the state of a predecessor whose counter this rate continues. */
     void continueFrom(Rate previous) {
         synchronized (previous) {
             take(

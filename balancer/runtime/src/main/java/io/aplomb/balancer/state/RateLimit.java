@@ -1,11 +1,6 @@
 package io.aplomb.balancer.state;
 
-/**
- * Events a second, counted and bounded at once: the present second's, and of the second before it
- * the share that still lies within the last 1,000 ms. So the limit holds from the first event on,
- * without waiting for a measurement. Any thread; time comes from the caller, in milliseconds that
- * never go back.
- */
+/** Counter and limiter of events per second. The rate is the current second's count plus the part of the previous second's count that falls within the last 1,000 ms, so the limit applies from the first event. The caller supplies monotonic milliseconds. Thread-safe. */
 public final class RateLimit {
 
     private static final long PERIOD_MS = 1_000;
@@ -17,7 +12,7 @@ public final class RateLimit {
     private int maximum;
     private long total;
 
-    /** Events a second allowed, 0 for no limit. */
+    /** Sets the allowed events per second; 0 means no limit. */
     public synchronized void limit(int perSecond) {
         limit = perSecond;
     }
@@ -26,7 +21,7 @@ public final class RateLimit {
         return limit;
     }
 
-    /** 0 when one more event is allowed now, else after how many milliseconds to ask again. */
+    /** Returns 0 if another event is allowed now, otherwise the milliseconds to wait before retrying. */
     public synchronized long delayMs(long nowMs) {
         if (limit == 0 || rate(nowMs) < limit) {
             return 0;
@@ -34,7 +29,7 @@ public final class RateLimit {
         return Math.max(1, PERIOD_MS / limit);
     }
 
-    /** One event. */
+    /** Counts one event. */
     public synchronized void count(long nowMs) {
         roll(nowMs);
         count++;
@@ -42,19 +37,19 @@ public final class RateLimit {
         maximum = Math.max(maximum, rate(nowMs));
     }
 
-    /** Events within the last second. */
+    /** Returns the number of events in the last second. */
     public synchronized int rate(long nowMs) {
         roll(nowMs);
         long leftMs = PERIOD_MS - (nowMs - periodStartMs);
         return count + (int) (previousCount * leftMs / PERIOD_MS);
     }
 
-    /** The highest rate so far. */
+    /** Returns the highest rate so far. */
     public synchronized int maximum() {
         return maximum;
     }
 
-    /** Events so far. */
+    /** Returns the total number of events. */
     public synchronized long total() {
         return total;
     }

@@ -6,10 +6,7 @@ import io.aplomb.balancer.upstream.balance.HashFunction;
 import io.aplomb.base.hash.XxHash;
 import io.aplomb.base.net.IpAddress;
 
-/**
- * The first place of a server on the ring of consistent hashing (manual 5.2 {@code hash-key}), as
- * HAProxy makes it: several proxies whose lists of servers differ agree on the server of a key.
- */
+/** Computes a server's first position on the consistent hash ring as HAProxy does (manual 5.2, {@code hash-key}), so that proxies with different server lists map a key to the same server. */
 final class RingKey {
 
     private RingKey() {}
@@ -24,7 +21,7 @@ final class RingKey {
         if (address.v6()) {
             return (int) XxHash.hash32(address.toBytes(), seed);
         }
-        // The octets of the address as they lie in the memory of a little-endian machine.
+        // Use the address bytes as a little-endian machine reads them from memory.
         return HashFunction.avalanche(seed + Integer.reverseBytes(address.lowBits()));
     }
 }

@@ -7,12 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The servers of a backend that take new clients: the active ones, else the first backup or all of
- * them. Each of the two groups keeps its own order.
- *
- * <p>Changed under the backend's lock; read by any thread.
- */
+/** The servers of a backend that accept new clients: the active ones, or else the first backup or all backups. Each of the two groups has its own balancer. <p>Modified under the backend's lock; readable from any thread. */
 final class Rotation {
 
     private final Balancer<ServerRuntime> ofActive;
@@ -27,7 +22,7 @@ final class Rotation {
         allBackups = part.allBackups();
     }
 
-    /** A server's state or weight has changed, or which servers there are. */
+    /** Rebuilds the rotation after the server list, or a server's state or weight, has changed. */
     void update(List<ServerRuntime> servers) {
         List<ServerRuntime> active = usable(servers, false);
         List<ServerRuntime> backups = usable(servers, true);
@@ -42,7 +37,7 @@ final class Rotation {
         members = Set.copyOf(onBackups ? backups : active);
     }
 
-    /** Those of one group that could take new clients. */
+    /** Returns the active or backup servers that can accept new clients. */
     static List<ServerRuntime> usable(List<ServerRuntime> servers, boolean backup) {
         return weighty(servers, backup).stream().filter(ServerRuntime::usable).toList();
     }

@@ -15,9 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Everything alive of one configuration: the snapshot that event loops read through one reference.
- */
+/** Runtime state of all proxies of one configuration, which event loops reach through a single reference. Thread-safe. */
 public final class RunningProxies implements ProxyDirectory {
 
     private final ProxyConfig config;
@@ -31,20 +29,17 @@ public final class RunningProxies implements ProxyDirectory {
     private volatile long compressedBytesPerSecond;
     private volatile long serial;
 
-    /** Copied for each change, as is {@link #sections}. */
+    /** Copied on write, like {@link #sections}. */
     private volatile Map<String, BackendRuntime> backends = new LinkedHashMap<>();
 
     private volatile List<Proxy> sections;
 
-    /** Of a configuration whose servers do not speak TLS. */
+    /** Creates the state for a configuration without TLS to servers. */
     public RunningProxies(ProxyConfig config, int maxConn, Clock clock, int loops) {
         this(config, maxConn, clock, loops, TlsContexts.NONE);
     }
 
-    /**
-     * @param maxConn the process's limit: also the default of frontends
-     * @param loops event loops that will count
-     */
+    /** Creates the state for a configuration. @param maxConn the process-wide connection limit, which is also the frontends' default @param loops the number of event loops */
     public RunningProxies(
             ProxyConfig config, int maxConn, Clock clock, int loops, TlsContexts tls) {
         this.config = config;
@@ -73,12 +68,12 @@ public final class RunningProxies implements ProxyDirectory {
         return config;
     }
 
-    /** How many configurations were in force before this one. */
+    /** Returns the number of configurations that were active before this one. */
     public long serial() {
         return serial;
     }
 
-    /** How many event loops there are. */
+    /** Returns the number of event loops. */
     public int loops() {
         return loops;
     }
@@ -91,12 +86,12 @@ public final class RunningProxies implements ProxyDirectory {
         return backends.values();
     }
 
-    /** The proxies of the configuration, with the backends added and deleted since. */
+    /** Returns the configured proxies, including runtime additions and deletions of backends. */
     public List<Proxy> sections() {
         return sections;
     }
 
-    /** Responses that are being compressed. */
+    /** Returns the gauge of responses being compressed. */
     public Gauge compressions() {
         return compressions;
     }
@@ -105,17 +100,17 @@ public final class RunningProxies implements ProxyDirectory {
         return caches;
     }
 
-    /** For {@code show cache}. */
+    /** Returns the output of {@code show cache}. */
     public String describeCaches() {
         return caches.describe(clock.monotonicNs());
     }
 
-    /** For {@code show errors}. */
+    /** Returns the errors for {@code show errors}. */
     public CapturedErrors errors() {
         return errors;
     }
 
-    /** {@code maxcomprate}, 0 for no limit; {@code set rate-limit} may have changed it. */
+    /** Returns {@code maxcomprate}, which {@code set rate-limit} may have changed; 0 means no limit. */
     public long compressedBytesPerSecond() {
         return compressedBytesPerSecond;
     }
@@ -124,7 +119,7 @@ public final class RunningProxies implements ProxyDirectory {
         compressedBytesPerSecond = limit;
     }
 
-    /** Adds a backend, unpublished. */
+    /** Adds an unpublished backend. */
     public synchronized void add(Proxy proxy) {
         BackendRuntime backend =
                 new BackendRuntime(
@@ -150,16 +145,13 @@ public final class RunningProxies implements ProxyDirectory {
         backends = next;
     }
 
-    /** Whether a frontend has the name of a backend in a rule, or as its default. */
+    /** Returns whether a frontend refers to the backend in a rule or as its default. */
     public boolean isNamedByFrontend(String backend) {
         return frontends.values().stream()
                 .anyMatch(frontend -> FullConnections.backends(frontend).contains(backend));
     }
 
-    /**
-     * A server that gets nothing until it is {@linkplain #put put} into its backend. It goes on
-     * from the one of that name, as after a reload.
-     */
+    /** Creates a server that receives no traffic until it is {@linkplain #put put} into its backend. It takes over the state of a server of the same name, as in a reload. */
     public ServerRuntime newServer(BackendRuntime backend, Server line) {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(clock.monotonicNs());
         ServerRuntime server = new ServerRuntime(line, backend, loops, nowMs);
@@ -172,7 +164,7 @@ public final class RunningProxies implements ProxyDirectory {
         return server;
     }
 
-    /** Puts a server into its backend: in the place of the one of that name, else last. */
+    /** Adds a server to its backend, replacing the one of the same name or else appending it. */
     public void put(ServerRuntime server) {
         BackendRuntime backend = server.backendRuntime();
         backend.changeServers(
@@ -186,17 +178,17 @@ public final class RunningProxies implements ProxyDirectory {
                 });
     }
 
-    /** Takes a server out of its backend, if it is there. */
+    /** Removes a server from its backend, if present. */
     public void takeOut(ServerRuntime server) {
         server.backendRuntime().changeServers(servers -> servers.remove(server));
     }
 
-    /** After a reload: requests that wait here go to the backends that followed. */
+    /** Redispatches queued requests to the successor backends after a reload. */
     public void retire() {
         backends.values().forEach(BackendRuntime::retire);
     }
 
-    /** Counters of same-named proxies and servers go on where the predecessor's were. */
+    /** Takes over the counters of same-named proxies and servers from before a reload. */
     public void continueFrom(RunningProxies previous) {
         serial = previous.serial + 1;
         errors = previous.errors;
@@ -218,7 +210,7 @@ public final class RunningProxies implements ProxyDirectory {
                 });
     }
 
-    /** Once a second, from the housekeeping thread. */
+    /** Advances all rates. The housekeeping thread calls this once a second. */
     public void tick(long nowMs) {
         for (FrontendRuntime frontend : frontends.values()) {
             frontend.tick(nowMs);

@@ -6,11 +6,7 @@ import io.aplomb.balancer.upstream.resilience.RetryBudget;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a backend's {@link Resilience}; parts that are not configured are null. Any thread.
- *
- * @param copies mirrored requests under way to it
- */
+/** Runtime state of a backend's {@link Resilience} settings. Components that are not configured are null. Thread-safe. @param copies the mirrored requests in flight to the backend */
 public record Safeguards(
         @Nullable Ejections ejections,
         @Nullable CircuitBreaker breaker,
@@ -28,7 +24,7 @@ public record Safeguards(
                 new Gauge());
     }
 
-    /** After a reload: with unchanged settings an open circuit stays open, a spent budget spent. */
+    /** Returns the state after a reload. If the settings are unchanged, the circuit breaker and retry budget keep their state. */
     Safeguards continuing(BackendRuntime previous, @Nullable Resilience settings) {
         Safeguards old = previous.safeguards();
         Safeguards kept = Objects.equals(settings, previous.part().resilience()) ? old : this;

@@ -3,13 +3,7 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.upstream.balance.MovingAverage;
 import io.aplomb.balancer.upstream.resilience.OutlierHistory;
 
-/**
- * What live traffic has shown of a server; a reload hands it on. Any thread.
- *
- * @param timeUs for {@code balance least-time}
- * @param loadPercent for {@code balance load-header}
- * @param outlier for {@code option outlier-ejection}
- */
+/** Measurements of a server from live traffic, preserved across reloads. Thread-safe. @param timeUs response time for {@code balance least-time} @param loadPercent reported load for {@code balance load-header} @param outlier history for {@code option outlier-ejection} */
 public record ServerFeedback(
         MovingAverage timeUs, MovingAverage loadPercent, OutlierHistory outlier) {
     ServerFeedback() {

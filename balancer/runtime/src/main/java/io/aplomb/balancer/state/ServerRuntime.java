@@ -14,12 +14,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A server that lives: its load, its counters, whether it may be used.
- *
- * <p>Any thread reads. Usability and weights change only through {@link BackendRuntime}, whose lock
- * keeps the balancer in step.
- */
+/** Runtime state of a server: its load, counters and usability. <p>Readable from any thread. Usability and weights change only through {@link BackendRuntime}, whose lock keeps the balancer consistent. */
 public final class ServerRuntime implements Candidate, ServerFacts {
 
     private final Server config;
@@ -98,7 +93,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return backend;
     }
 
-    /** Whether it is this one, or this one in another configuration before or after a reload. */
+    /** Returns whether the other is this server, possibly from a configuration before or after a reload. */
     public boolean continues(@Nullable ServerRuntime other) {
         return other == this
                 || (other != null
@@ -106,27 +101,27 @@ public final class ServerRuntime implements Candidate, ServerFacts {
                         && other.backend.name().equals(backend.name()));
     }
 
-    /** Whether {@code add server} made it. */
+    /** Returns whether {@code add server} created this server. */
     public boolean isDynamic() {
         return dynamic;
     }
 
-    /** Says that {@code add server} made it. */
+    /** Marks the server as created by {@code add server}. */
     public void markDynamic() {
         dynamic = true;
     }
 
-    /** The name it is looked up by, null for none; {@code set server fqdn} may have changed it. */
+    /** Returns the host name to resolve, or null. {@code set server fqdn} may have changed it. */
     public @Nullable String hostName() {
         return hostName;
     }
 
-    /** Counts once names are watched anew. */
+    /** Sets the host name, which takes effect when name resolution is restarted. */
     public void hostName(String name) {
         hostName = name;
     }
 
-    /** The target of the SRV record that it stands for, null for none. */
+    /** Returns the target of the SRV record assigned to this server, or null. */
     public @Nullable String serviceHost() {
         return serviceHost;
     }
@@ -135,29 +130,29 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         serviceHost = target;
     }
 
-    /** How new connections speak TLS, null for not; {@code set server ssl} may have changed it. */
+    /** Returns the TLS settings for new connections, or null for none. {@code set server ssl} may have changed them. */
     public @Nullable TlsClient tls() {
         return tls;
     }
 
-    /** Connections that were made in the other way are not used again. */
+    /** Changes the TLS settings. Connections made with the previous setting are not reused. */
     public void tls(@Nullable TlsClient settings) {
         tls = settings;
         tlsSwitched = true;
         moveTo(endpoint);
     }
 
-    /** Whether {@code set server ssl} was ever said. */
+    /** Returns whether {@code set server ssl} has ever been run. */
     public boolean tlsSwitched() {
         return tlsSwitched;
     }
 
-    /** Whether it has no port of its own, and is reached at the one the client came to. */
+    /** Returns whether the server has no port of its own and uses the port to which the client connected. */
     public boolean usesClientPort() {
         return endpoint instanceof EndpointSpec.Inet inet && inet.port() == 0;
     }
 
-    /** Added to the client's port; {@code set server addr} may have changed it. */
+    /** Returns the offset added to the client's port, which {@code set server addr} may have changed. */
     public int portOffset() {
         return portOffset;
     }
@@ -166,12 +161,12 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         portOffset = offset;
     }
 
-    /** Who has its slots now: itself, unless it was replaced. */
+    /** Returns the server that currently owns the slots: this one, unless it has been replaced. */
     public ServerRuntime newest() {
         return lineage.newest();
     }
 
-    /** Whether a connection to the other is made as one to this would be. */
+    /** Returns whether both servers have the same address and connection settings. */
     public boolean isReachedAs(ServerRuntime other) {
         TlsClient settings = tls;
         return endpoint.equals(other.endpoint)
@@ -179,14 +174,12 @@ public final class ServerRuntime implements Candidate, ServerFacts {
                 && (settings == null || backend.tls().verifiesAs(settings, other.backend.tls()));
     }
 
-    /** As text, since compiled expressions are equal only to themselves. */
+    /** Returns the connection settings as text, because compiled expressions compare by identity. */
     private String dialling() {
         return tls + " " + config.protocol() + " " + config.sendProxy() + " " + config.connect();
     }
 
-    /**
-     * Shares the slots of a predecessor at the same place, so that {@code maxconn} holds for both.
-     */
+    /** Shares the slots of a predecessor with the same address, so that {@code maxconn} covers both. */
     void takeSlotsOf(ServerRuntime previous) {
         if (config.endpoint().equals(previous.config.endpoint())) {
             sessions.continueFrom(previous.sessions);
@@ -195,7 +188,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         }
     }
 
-    /** Keeps the health of a predecessor at the same place that was checked in the same way. */
+    /** Takes over the health of a predecessor with the same address and kinds of checks. */
     void takeHealthOf(ServerRuntime previous, long nowMs) {
         ServerCheck before = previous.config.check();
         boolean same =
@@ -217,22 +210,22 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return counters;
     }
 
-    /** How long its sessions took. */
+    /** Returns the timing statistics of the sessions. */
     public StepTimes times() {
         return times;
     }
 
-    /** Requests (HTTP) or connections (TCP) now on the server. */
+    /** Returns the gauge of active requests (HTTP) or connections (TCP). */
     public Gauge sessions() {
         return sessions;
     }
 
-    /** Open connections without a request, over all loops. */
+    /** Returns the gauge of idle connections across all loops. */
     public Gauge idleConnections() {
         return idleConnections;
     }
 
-    /** Counts one more idle connection; false where its {@code pool-*} settings allow no more. */
+    /** Counts another idle connection. Returns false if the {@code pool-*} settings allow no more. */
     public boolean admitIdle() {
         Server settings = config();
         return settings.poolMaxConn() != 0
@@ -240,7 +233,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
                 && idleConnections().tryIncrement(settings.poolMaxConn());
     }
 
-    /** Open connections with a request, over all loops. */
+    /** Returns the gauge of connections in use across all loops. */
     public Gauge usedConnections() {
         return usedConnections;
     }
@@ -249,7 +242,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return pools;
     }
 
-    /** A figure of need over all loops. TCP has no pools: there it is the most that were in use. */
+    /** Returns a pool metric summed over all loops. TCP mode has no pools and reports the peak connections in use. */
     public int connectionDemand(ToIntFunction<PoolFigures> figure) {
         return backend.isHttp() ? pools.each(figure).sum() : usedConnections.maximum();
     }
@@ -258,57 +251,55 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return sessionRate;
     }
 
-    /** Where it is now; {@code set server addr} may have moved it. */
+    /** Returns the current address, which {@code set server addr} may have changed. */
     public EndpointSpec endpoint() {
         return endpoint;
     }
 
-    /** Moves new connections to another address. */
+    /** Changes the address for new connections. */
     public void moveTo(EndpointSpec newEndpoint) {
         endpoint = newEndpoint;
         boolean asConfigured =
                 newEndpoint.equals(config.endpoint()) && (tls == null) == (config.tls() == null);
-        // Last, so that who reads it dials at least there.
+        // Written last, so that a thread which sees this value also sees the new endpoint.
         movedTo = asConfigured ? null : newEndpoint.text() + (tls == null ? "" : " ssl");
         if (config.hashKey() != Server.HashKey.ID) {
             backend.placeAnew();
         }
     }
 
-    /** Counts for it and for its backend, whose figure outlasts it; on the loop of this index. */
+    /** Increments the counter of this server and of its backend, whose count outlives the server. Must run on the given loop. */
     public void count(int loop, Counter counter) {
         counters().increment(loop, counter);
         backend.counters().increment(loop, counter);
     }
 
-    /** Where it is, when that is not where its line says: connections to elsewhere are not its. */
+    /** Returns the current address if it differs from the configured one, otherwise null. Connections to any other address must not be reused. */
     public @Nullable String movedTo() {
         return movedTo;
     }
 
-    /**
-     * Where it is checked; {@code set server check-addr} and {@code check-port} may have moved it.
-     */
+    /** Returns the check target, which {@code set server check-addr} and {@code check-port} may have changed. */
     public CheckTarget checkTarget() {
         return checkTarget;
     }
 
-    /** Checks it somewhere else from now on. */
+    /** Changes the check target. */
     public void checkAt(CheckTarget target) {
         checkTarget = target;
     }
 
-    /** Where its agent is and what it is told. */
+    /** Returns the agent's address and the string sent to it. */
     public AgentTarget agentTarget() {
         return agentTarget;
     }
 
-    /** Asks its agent somewhere else, or something else, from now on. */
+    /** Changes the agent's address or the string sent to it. */
     public void askAgentAt(AgentTarget target) {
         agentTarget = target;
     }
 
-    /** The limit in force, 0 for none; {@code set maxconn server} may have changed it. */
+    /** Returns the connection limit, or 0 for none. {@code set maxconn server} may have changed it. */
     public int maxConn() {
         return maxConn;
     }
@@ -317,12 +308,12 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         maxConn = limit;
     }
 
-    /** Monotonic time of the last session, -1 when there was none. */
+    /** Returns the monotonic time of the last session, or -1 if there was none. */
     public long lastSessionMs() {
         return lastSessionMs;
     }
 
-    /** Percent of the weight in force while it warms up, 100 otherwise. */
+    /** Returns the percentage of the weight in effect during slow start, otherwise 100. */
     public int throttlePercent() {
         return throttlePercent;
     }
@@ -335,18 +326,18 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return inMaintenance;
     }
 
-    /** The weight it has in the balancing now, in the configuration's unit, rounded up. */
+    /** Returns the effective weight in configuration units, rounded up. */
     @Override
     public int shownWeight() {
         return (effectiveWeight() + WEIGHT_SCALE - 1) / WEIGHT_SCALE;
     }
 
-    /** Longest its queue ever was. */
+    /** Returns the peak length of the server's queue. */
     public int queueMaximum() {
         return queue.maximum();
     }
 
-    /** Maxima start again from the present. */
+    /** Resets the maximum values. */
     public void clearMaxima() {
         sessions.clearMaximum();
         times.clearMaxima();
@@ -354,10 +345,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         queue.clearMaximum();
     }
 
-    /**
-     * The requests it may have now: {@code maxconn}, lowered between {@code minconn} and it in
-     * proportion to the backend's load, and while warming up; 0 for no limit.
-     */
+    /** Returns the current request limit, or 0 for none. It scales from {@code minconn} to {@code maxconn} with the backend's load, and is reduced during slow start. */
     int dynamicMaxConn() {
         int limit = maxConn;
         if (limit == 0) {
@@ -378,49 +366,47 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return failures == null ? next : new FailureObserver(backend, this, next);
     }
 
-    /**
-     * What live requests did to it, null when that does not count. Under the backend's lock only.
-     */
+    /** Returns the passive health check state, or null without {@code max-fails}. Requires the backend's lock. */
     @Nullable LiveFailures failures() {
         return failures;
     }
 
-    /** Whether too many requests failed on it lately ({@code max-fails}). */
+    /** Returns whether the server is suspended after too many failed requests ({@code max-fails}). */
     public boolean isResting() {
         return resting;
     }
 
-    /** Called under the backend's lock, which then refreshes the balancer. */
+    /** Requires the backend's lock. The caller must then refresh the balancer. */
     void rest(boolean now) {
         resting = now;
     }
 
-    /** Whether it is out of the rotation as an outlier. */
+    /** Returns whether the server is ejected from rotation as an outlier. */
     public boolean isEjected() {
         return ejected;
     }
 
-    /** The caller then has the backend refresh the balancer. */
+    /** Sets the ejection flag. The caller must then have the backend refresh the balancer. */
     void eject(boolean now) {
         ejected = now;
     }
 
-    /** What live traffic has shown of it. */
+    /** Returns the measurements from live traffic. */
     public ServerFeedback feedback() {
         return feedback;
     }
 
-    /** Told of live traffic's fortunes, where {@code observe} asks for it. */
+    /** Returns the observer to notify of live traffic results ({@code observe}). */
     public TrafficObserver observer() {
         return observer;
     }
 
-    /** Set by the health checks once they run. */
+    /** Sets the observer. The health checks call this when they start. */
     public void observer(TrafficObserver newObserver) {
         observer = observing(newObserver);
     }
 
-    /** Under the backend's lock only. */
+    /** Requires the backend's lock. */
     ServerHealth health() {
         return health;
     }
@@ -429,7 +415,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return queue;
     }
 
-    /** Called under the backend's lock after each change of the queue. */
+    /** Publishes the queue length. Called under the backend's lock after each queue change. */
     void publishQueue() {
         waiting = queue.size();
     }
@@ -438,7 +424,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         lastSessionMs = nowMs;
     }
 
-    /** Called under the backend's lock, which then refreshes the balancer. */
+    /** Requires the backend's lock. The caller must then refresh the balancer. */
     void publish(ServerHealth now, long nowMs) {
         up = now.state() != ServerState.STOPPED;
         draining = now.draining();
@@ -465,7 +451,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return up && !draining && !inMaintenance && !resting && !ejected;
     }
 
-    /** Whether it serves those who belong to it, which a drained server goes on doing. */
+    /** Returns whether the server accepts its persistent clients, as a draining server still does. */
     public boolean takesItsOwn() {
         return usable() || (isUp() && draining());
     }
@@ -520,7 +506,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return waiting;
     }
 
-    /** Counters and rates go on where those of the same server were before a reload. */
+    /** Takes over the counters and rates of the same server from before a reload. */
     void continueFrom(ServerRuntime previous) {
         counters.continueFrom(previous.counters);
         times.continueFrom(previous.times);

@@ -2,11 +2,11 @@ package io.aplomb.balancer.state;
 
 import java.util.List;
 
-/** How many more connections servers of a backend take; -1 when one has no limit. */
+/** Computes how many more connections a backend's servers can accept; -1 if any of them has no limit. */
 final class SpareCapacity {
     private SpareCapacity() {}
 
-    /** Manual 7.3.2 "connslots". */
+    /** Computes "connslots" (manual 7.3.2). */
     static long withQueues(List<ServerRuntime> servers) {
         long slots = 0;
         for (ServerRuntime server : servers) {
@@ -23,7 +23,7 @@ final class SpareCapacity {
         return slots;
     }
 
-    /** Manual 7.3.2 "be_conn_free". */
+    /** Computes "be_conn_free" (manual 7.3.2). */
     static long withoutQueues(List<ServerRuntime> servers) {
         long free = 0;
         for (ServerRuntime server : servers) {

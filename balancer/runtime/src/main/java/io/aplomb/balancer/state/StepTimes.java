@@ -4,60 +4,51 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
-/**
- * How long the steps of sessions took: an average over about the last {@value #WINDOW} sessions and
- * the longest one (management manual 9.1, {@code qtime} to {@code ttime_max}).
- *
- * <p>{@link #record} is for the event loop that owns the row and only adds; whoever reads, and the
- * housekeeping thread once a second, moves what came since into the sliding average. When a second
- * brings more sessions than the window holds, the average is that of the second.
- */
+/** Durations of session phases: an average over about the last {@value #WINDOW} sessions, and the maximum (management guide 9.1, {@code qtime} to {@code ttime_max}). <p>{@link #record} only adds to the calling event loop's row. Readers, and the housekeeping thread once a second, fold the new samples into the sliding average. If a second has more sessions than the window, the average covers that second. */
 public final class StepTimes {
 
-    /** Sessions that an average looks back on. */
+    /** Number of sessions that an average covers. */
     static final int WINDOW = 1_024;
 
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
     private static final int STEPS = Step.values().length;
 
-    // A loop's row: sums of the steps, maxima of the steps, sessions, the age of the maxima.
+    // Row layout: sum per step, maximum per step, session count, generation of the maxima.
     private static final int MAXIMA = STEPS;
     private static final int COUNT = 2 * STEPS;
     private static final int MAXIMA_ERA = COUNT + 1;
 
-    /** Keeps the rows of two loops off a common cache line. */
+    /** Prevents false sharing between the rows of two loops. */
     private static final int PADDING = 16;
 
     private final long[][] rows;
 
-    /** Goes up when the maxima are cleared; maxima of former eras do not count. */
+    /** Incremented when the maxima are cleared; maxima of earlier generations are ignored. */
     private volatile long era;
 
-    // Under the monitor: the totals already in the averages, and the averages themselves.
+    // Guarded by the monitor: the totals already folded in, and the sums behind the averages.
     private final long[] seen = new long[COUNT + 1];
     private final long[] sums = new long[STEPS];
     private long samples;
 
-    /** A part of a session's time. */
+    /** A phase of a session. */
     public enum Step {
         /** Waiting in queues. */
         QUEUE,
         /** Connecting to the server. */
         CONNECT,
-        /** Waiting for the response's head; 0 in TCP mode. */
+        /** Waiting for the response head; 0 in TCP mode. */
         RESPONSE,
-        /** From the accept, or the end of the former request, to the end. */
+        /** From the accept, or the end of the previous request, until the end. */
         TOTAL
     }
 
-    /**
-     * @param loops how many event loops record; row numbers are 0..loops-1
-     */
+    /** Creates empty statistics. @param loops the number of event loops; rows are numbered from 0 */
     public StepTimes(int loops) {
         rows = new long[loops][MAXIMA_ERA + 1 + PADDING];
     }
 
-    /** One session is over; durations in milliseconds. */
+    /** Records a finished session. Must run on the given loop. */
     public void record(int loop, long queueMs, long connectMs, long responseMs, long totalMs) {
         long[] row = rows[loop];
         long now = era;
@@ -82,7 +73,7 @@ public final class StepTimes {
         }
     }
 
-    /** Moves what came since the last time into the averages. Any thread. */
+    /** Folds new samples into the averages. Callable from any thread. */
     public synchronized void tick() {
         long count = total(COUNT) - seen[COUNT];
         if (count == 0) {
@@ -100,13 +91,13 @@ public final class StepTimes {
         samples = kept + taken;
     }
 
-    /** The average, rounded up as HAProxy does; 0 before the first session. */
+    /** Returns the average, rounded up as in HAProxy, or 0 before the first session. */
     public synchronized long averageMs(Step step) {
         tick();
         return samples == 0 ? 0 : Math.ceilDiv(sums[step.ordinal()], samples);
     }
 
-    /** The longest since the start or {@link #clearMaxima}. */
+    /** Returns the maximum since startup or {@link #clearMaxima}. */
     public long maximumMs(Step step) {
         long maximum = 0;
         for (long[] row : rows) {
@@ -117,12 +108,12 @@ public final class StepTimes {
         return maximum;
     }
 
-    /** Maxima start again from zero, without writing into the loops' rows. */
+    /** Resets the maxima to zero without writing to the loops' rows. */
     public synchronized void clearMaxima() {
         era++;
     }
 
-    /** Averages start again too. */
+    /** Resets the maxima and the averages. */
     public synchronized void clear() {
         tick();
         clearMaxima();
@@ -138,7 +129,7 @@ public final class StepTimes {
         return total;
     }
 
-    /** Takes over what a predecessor knows (a reload); what its sessions still bring is lost. */
+    /** Takes over the statistics from before a reload. Sessions that finish later on the predecessor are not included. */
     void continueFrom(StepTimes previous) {
         synchronized (previous) {
             previous.tick();

@@ -2,14 +2,7 @@ package io.aplomb.balancer.state;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A place in a queue.
- *
- * @param server whose queue it is; null for the backend's own
- * @param grantedBefore how many had left that queue for a server when it came
- * @param dueMs time of arrival plus priority offset
- * @param bound whether it stays in the queue of a server that goes down
- */
+/** A request's entry in a queue. @param server the server that owns the queue, or null for the backend queue @param grantedBefore the queue's grant count when the request arrived @param dueMs arrival time plus priority offset @param bound whether it stays queued when the server goes down */
 public record Ticket(
         Waiter waiter,
         @Nullable ServerRuntime server,
@@ -19,7 +12,7 @@ public record Ticket(
         long sequence,
         boolean bound) {
 
-    /** Tickets are told apart by identity of arrival. */
+    /** Compares tickets by sequence number only. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Ticket ticket && ticket.sequence == sequence;

@@ -1,12 +1,9 @@
 package io.aplomb.balancer.state;
 
-/**
- * Learns how live traffic fares on a server ({@code observe layer4|layer7}). Called on event loops:
- * must not block.
- */
+/** Listener for the results of live traffic on a server ({@code observe layer4|layer7}). Called on event loops; must not block. */
 public interface TrafficObserver {
 
-    /** For servers that nobody observes. */
+    /** An observer that ignores all events. */
     TrafficObserver NONE =
             new TrafficObserver() {
                 @Override
@@ -22,18 +19,18 @@ public interface TrafficObserver {
                 public void answerFailed(String cause) {}
             };
 
-    /** A connection was made. */
+    /** Reports an established connection. */
     void connected();
 
-    /** A connection could not be made. */
+    /** Reports a failed connection attempt. */
     void connectionFailed();
 
-    /** A valid response came. */
+    /** Reports a valid response. */
     void answered(int status);
 
-    /** No response, or not a valid one; the cause in words for the log. */
+    /** Reports a missing or invalid response. The cause is text for the log. */
     void answerFailed(String cause);
 
-    /** The request goes to another server because of what came, or did not ({@code retry-on}). */
+    /** Reports that the request is retried on another server ({@code retry-on}). */
     default void triedElsewhere() {}
 }

@@ -5,12 +5,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Requests waiting for a server, or for any server of a backend: by priority class, then by time of
- * arrival shifted by the priority offset (manual 4.2, "http-request set-priority-class").
- *
- * <p>Not thread-safe: under the backend's lock.
- */
+/** Queue of requests waiting for one server or for any server of a backend. Ordered by priority class, then by arrival time plus priority offset (manual 4.2, "http-request set-priority-class"). <p>Not thread-safe: guarded by the backend's lock. */
 final class WaitQueue {
 
     private static final Comparator<Ticket> ORDER =
@@ -39,30 +34,27 @@ final class WaitQueue {
         return waiting.pollFirst();
     }
 
-    /** All, in their order. */
+    /** Returns all tickets in queue order. */
     List<Ticket> tickets() {
         return List.copyOf(waiting);
     }
 
-    /** How many have left for a server. */
+    /** Returns the number of requests that have been granted a server. */
     long granted() {
         return granted;
     }
 
-    /** One more has. */
+    /** Counts one grant. */
     void countGrant() {
         granted++;
     }
 
-    /**
-     * How many have left for a server since that one came, itself included: its position in the
-     * logs (manual 8.2.3 "srv_queue").
-     */
+    /** Returns the queue position for the logs: the number of grants since the ticket arrived, plus one (manual 8.2.3, "srv_queue"). */
     int position(Ticket ticket) {
         return (int) (granted - ticket.grantedBefore()) + 1;
     }
 
-    /** The better of two heads, the first one when equal; either may be empty. */
+    /** Returns the queue whose head is more urgent, preferring the first on a tie, or null if both are empty. */
     static @Nullable WaitQueue moreUrgent(WaitQueue one, WaitQueue other) {
         Ticket first = one.first();
         Ticket second = other.first();

@@ -3,13 +3,7 @@ package io.aplomb.balancer.state;
 import io.aplomb.balancer.upstream.balance.Selection;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a stream asks of a backend. One per stream, reused.
- *
- * <p>{@link #selection} carries the balancing key and the server to avoid; {@link #preferred} is
- * the server that persistence (cookie, stick table, {@code use-server}) found, used when it is
- * usable or when {@link #evenIfDown}.
- */
+/** Input of server selection. Each stream reuses one instance. Not thread-safe. <p>{@link #selection} holds the balancing key and the server to avoid. {@link #preferred} is the server found by persistence (cookie, stick table, {@code use-server}); it is selected if it is usable or {@link #evenIfDown} is set. */
 public final class Wish {
 
     private final Selection selection;
@@ -24,7 +18,7 @@ public final class Wish {
         this.selection = selection;
     }
 
-    /** Starts anew, at this monotonic time. */
+    /** Clears the request for a new selection at the given monotonic time. */
     public Wish reset(long nowMs) {
         selection.reset(nowMs);
         preferred = null;
@@ -48,13 +42,13 @@ public final class Wish {
         return this;
     }
 
-    /** Queues also while no server is usable. */
+    /** Makes the request queue even while no server is usable. */
     public Wish waitForServers() {
         waitsForServers = true;
         return this;
     }
 
-    /** Stays in the queue of a server that goes down. */
+    /** Sets whether the request stays in the queue of a server that goes down. */
     public Wish bound(boolean stays) {
         bound = stays;
         return this;

@@ -15,9 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The certificates that an ACME authority is about to ask the listeners for (RFC 8737). Any thread.
- */
+/** The validation certificates of pending TLS-ALPN-01 challenges (RFC 8737). Thread-safe. */
 public final class AlpnChallenges {
 
     private static final List<String> PROTOCOL = List.of("acme-tls/1");
@@ -36,7 +34,7 @@ public final class AlpnChallenges {
 
     AlpnChallenges() {}
 
-    /** Shows a certificate to whoever asks for this name with the protocol of the challenge. */
+    /** Serves a certificate to clients that request this domain with the challenge's ALPN protocol. */
     public void add(String domain, X509Certificate proof, PrivateKey key)
             throws IOException, GeneralSecurityException {
         Site.Plan plan =
@@ -44,12 +42,12 @@ public final class AlpnChallenges {
         byDomain.put(domain, new Site(plan, TlsTuning.DEFAULT, null));
     }
 
-    /** Shows for this name what a former configuration does. */
+    /** Copies a domain's challenge from the previous configuration. */
     public void copy(String domain, AlpnChallenges former) {
         byDomain.computeIfAbsent(domain, former.byDomain::get);
     }
 
-    /** The authority has decided. */
+    /** Removes a challenge once validation has finished. */
     public void remove(String domain) {
         byDomain.remove(domain);
     }
@@ -58,9 +56,7 @@ public final class AlpnChallenges {
         return hello.protocols().equals(PROTOCOL) ? byDomain.get(hello.host()) : null;
     }
 
-    /**
-     * Ends the connection with its handshake, which has passed by the listener's {@code verify}.
-     */
+    /** Closes the connection after the handshake, which has bypassed the listener's {@code verify} setting. */
     static final class HandshakeOnly extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {

@@ -23,20 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Functions of BoringSSL's {@code ssl.h} that tcnative contains and has no binding for. Where they
- * are not found, BoringSSL's defaults hold, so no restriction may depend on them. Any thread, once
- * tcnative is loaded.
- */
+/** Bindings for functions of BoringSSL's {@code ssl.h} that tcnative contains but does not expose. If they are not found, BoringSSL's defaults apply, so no security restriction may depend on them. Thread-safe; requires tcnative to be loaded. */
 final class BoringSsl {
     private static final Logger LOG = LoggerFactory.getLogger(BoringSsl.class);
 
-    /** RFC 8446 section 4.2.3: BoringSSL's own list, with ECDSA on P-521 and Ed25519. */
+    /** BoringSSL's default list plus ECDSA on P-521 and Ed25519 (RFC 8446 section 4.2.3). */
     private static final short[] SIGNATURE_SCHEMES = {
         0x0403, 0x0804, 0x0401, 0x0503, 0x0805, 0x0501, 0x0603, 0x0806, 0x0601, 0x0807, 0x0201
     };
 
-    /** {@code ssl_compliance_policy_cnsa_202407}, which only orders the suites of TLS 1.3. */
+    /** {@code ssl_compliance_policy_cnsa_202407}, which only changes the order of the TLS 1.3 cipher suites. */
     private static final int AES_256_FIRST = 3;
 
     /** RFC 5246 section 7.4.9. */
@@ -45,7 +41,7 @@ final class BoringSsl {
     private static final Map<Call, MemorySegment> ADDRESSES = locate();
     private static final Map<Call, MethodHandle> HANDLES = new ConcurrentHashMap<>();
 
-    /** Each returns 1 for success. Pointers are numbers, as tcnative has them. */
+    /** The native functions, each of which returns 1 on success. Pointers are passed as longs, as in tcnative. */
     private enum Call {
         VERIFY_ALGORITHMS("SSL_CTX_set_verify_algorithm_prefs", JAVA_LONG, JAVA_LONG, JAVA_LONG),
         COMPLIANCE_POLICY("SSL_CTX_set_compliance_policy", JAVA_LONG, JAVA_INT),
@@ -62,7 +58,7 @@ final class BoringSsl {
 
     private BoringSsl() {}
 
-    /** Lets the peers of an {@code SSL_CTX} have the types of key that OpenSSL lets them have. */
+    /** Makes an {@code SSL_CTX} accept the same peer key types as OpenSSL. */
     static void acceptAllKeyTypes(long context) {
         try (Arena arena = Arena.ofConfined()) {
             call(
@@ -73,12 +69,12 @@ final class BoringSsl {
         }
     }
 
-    /** In TLS 1.3, for an {@code SSL_CTX}. */
+    /** Makes an {@code SSL_CTX} prefer AES-256 in TLS 1.3. */
     static void preferAes256(long context) {
         call(Call.COMPLIANCE_POLICY, context, AES_256_FIRST);
     }
 
-    /** RFC 5929 section 3, of a living {@code SSL}; null in TLS 1.3, which has none. */
+    /** Returns tls-unique (RFC 5929 section 3) of an open {@code SSL}, or null in TLS 1.3, which has none. */
     static byte @Nullable [] tlsUnique(long engine) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment value = arena.allocate(FINISHED_BYTES);

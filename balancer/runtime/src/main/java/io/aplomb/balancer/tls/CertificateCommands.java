@@ -9,20 +9,16 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands {@code show|new|set|commit|abort|del ssl cert} of the runtime socket (management
- * manual 9.3), with HAProxy 2.6's answers. What they change is gone with the next reload, which
- * reads the files. Any thread.
- */
+/** The runtime API commands {@code show|new|set|commit|abort|del ssl cert}, with the responses of HAProxy 2.6 (management guide 9.3). Their changes last until the next reload rereads the files. Thread-safe. */
 public final class CertificateCommands {
 
     private final Supplier<LoadedTlsContexts> running;
     private @Nullable Transaction transaction;
 
-    /** A certificate that was set and not committed; a reload makes it void. */
+    /** A certificate that has been set but not committed. A reload discards it. */
     private record Transaction(LoadedTlsContexts contexts, String file, PemBundle bundle) {}
 
-    /** What {@code set ssl cert} is about: a certificate, or only a part of it. */
+    /** The target of {@code set ssl cert}: a certificate or one of its parts. */
     private record Target(String file, @Nullable Extra part) {
         static Target of(String named, TlsFiles files) {
             if (!files.certificates().containsKey(named)) {
@@ -60,9 +56,7 @@ public final class CertificateCommands {
         }
     }
 
-    /**
-     * @param running of the configuration in force
-     */
+    /** Creates the commands. @param running supplies the TLS contexts of the active configuration */
     public CertificateCommands(Supplier<LoadedTlsContexts> running) {
         this.running = running;
     }
@@ -72,7 +66,7 @@ public final class CertificateCommands {
         return begun != null && begun.contexts == running.get() ? begun : null;
     }
 
-    /** {@code show ssl cert [[*]FILE[.ocsp]]}. */
+    /** Runs {@code show ssl cert [[*]FILE[.ocsp]]}. */
     public synchronized String show(List<String> rest) {
         Transaction begun = ongoing();
         TlsFiles files = running.get().files();
@@ -114,7 +108,7 @@ public final class CertificateCommands {
                         bundle.stapling().key(bundle.certificates()));
     }
 
-    /** {@code new ssl cert FILE}. */
+    /** Runs {@code new ssl cert FILE}. */
     public synchronized String create(List<String> rest) {
         if (rest.isEmpty()) {
             return "'new ssl cert' expects a filename\n";
@@ -127,12 +121,7 @@ public final class CertificateCommands {
         return trouble == null ? "New empty certificate store '" + name + "'!\n" : trouble;
     }
 
-    /**
-     * {@code set ssl cert FILE}, or {@code FILE.key}, {@code FILE.ocsp}, {@code FILE.issuer} for
-     * that part alone.
-     *
-     * @param payload in PEM; an OCSP response in base64
-     */
+    /** Runs {@code set ssl cert FILE}. The names {@code FILE.key}, {@code FILE.ocsp} and {@code FILE.issuer} replace only that part. @param payload PEM data, or base64 for an OCSP response */
     public synchronized String set(List<String> rest, @Nullable String payload) {
         if (rest.isEmpty() || payload == null) {
             return "'set ssl cert expects a filename and a certificate as a payload\n";
@@ -162,7 +151,7 @@ public final class CertificateCommands {
                 .formatted(begun == null ? "created" : "updated", file);
     }
 
-    /** {@code commit ssl cert FILE}: handshakes that begin now see it. */
+    /** Runs {@code commit ssl cert FILE}, which takes effect for new handshakes. */
     public synchronized String commit(List<String> rest) {
         if (rest.isEmpty()) {
             return "'commit ssl cert expects a filename\n";
@@ -196,7 +185,7 @@ public final class CertificateCommands {
         return files.withCertificate(begun.file, whole);
     }
 
-    /** {@code abort ssl cert FILE}. */
+    /** Runs {@code abort ssl cert FILE}. */
     public synchronized String abort(List<String> rest) {
         if (rest.isEmpty()) {
             return "'abort ssl cert' expects a filename\n";
@@ -215,7 +204,7 @@ public final class CertificateCommands {
         return "Transaction aborted for certificate '" + file + "'!\n";
     }
 
-    /** {@code del ssl cert FILE}, which nobody may use. */
+    /** Runs {@code del ssl cert FILE}, which requires the certificate to be unused. */
     public synchronized String delete(List<String> rest) {
         if (rest.isEmpty()) {
             return "'del ssl cert' expects a certificate name\n";

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reads what {@code crt}, {@code crt-list} and {@code ca-file} name (manual 5.1). */
+/** Reader for the files named by {@code crt}, {@code crt-list} and {@code ca-file} (manual 5.1). */
 final class CertificateFiles {
 
-    /** Companions of a certificate file, not certificates of their own. */
+    /** Suffixes of auxiliary files, which are not certificates themselves. */
     private static final Set<String> COMPANION_ENDINGS =
             Set.of(".key", ".ocsp", ".issuer", ".sctl", ".dh", ".pass");
 
@@ -23,7 +23,7 @@ final class CertificateFiles {
     /** A certificate with its key. */
     record Identity(Path file, PemBundle bundle) {}
 
-    /** One file, or each file of a directory in the order of their names. */
+    /** Reads one file, or every certificate file of a directory in name order. */
     static List<Identity> identities(String path, CertificateSearch search)
             throws IOException, GeneralSecurityException {
         return StartupFiles.isDirectory(Path.of(path))
@@ -31,7 +31,7 @@ final class CertificateFiles {
                 : List.of(new Identity(Path.of(path), withKey(Path.of(path), search)));
     }
 
-    /** The certificates of a {@code crt-list}. */
+    /** Reads the certificates of a {@code crt-list}. */
     static List<Identity> fromList(String path, CertificateSearch search)
             throws IOException, GeneralSecurityException {
         return identities(list(path, search), search);
@@ -47,7 +47,7 @@ final class CertificateFiles {
         return identities;
     }
 
-    /** What a directory has now, in the order of names. */
+    /** Lists the certificate files of a directory in name order. */
     static CertificateList directory(String path) throws IOException {
         List<CertificateList.Entry> entries = new ArrayList<>();
         for (Path file : StartupFiles.list(Path.of(path))) {
@@ -59,7 +59,7 @@ final class CertificateFiles {
         return new CertificateList(path, true, entries);
     }
 
-    /** What the lines {@code FILE [options] [name ...]} of a {@code crt-list} say. */
+    /** Parses a {@code crt-list}, whose lines have the form {@code FILE [options] [name ...]}. */
     static CertificateList list(String path, CertificateSearch search) throws IOException {
         List<CertificateList.Entry> entries = new ArrayList<>();
         List<String> lines =
@@ -102,11 +102,7 @@ final class CertificateFiles {
         return PemBundle.parse(StartupFiles.text(file, StandardCharsets.ISO_8859_1));
     }
 
-    /**
-     * A certificate file with its key, which may be in a file of its own ({@link KeyPlaces}).
-     *
-     * @throws GeneralSecurityException for what is no certificate with its key
-     */
+    /** Reads a certificate and its key, which may be in a separate file ({@link KeyPlaces}). @throws GeneralSecurityException if the certificate or the key is missing or invalid */
     static PemBundle withKey(Path file) throws IOException, GeneralSecurityException {
         return withKey(file, CertificateSearch.DEFAULT);
     }
@@ -132,7 +128,7 @@ final class CertificateFiles {
         return bundle;
     }
 
-    /** Where the key is that is not in the certificate's file. */
+    /** Returns the path of the separate key file of a certificate. */
     static Path keyBeside(Path file, CertificateSearch search) {
         List<Path> places = search.keyPlaces(file.toString()).stream().map(Path::of).toList();
         return places.stream().filter(StartupFiles::exists).findFirst().orElse(places.getFirst());

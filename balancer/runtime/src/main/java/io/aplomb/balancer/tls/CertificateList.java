@@ -8,12 +8,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A {@code crt-list}, or a directory of certificates, which is one whose lines are its files
- * (manual 5.1).
- *
- * @param name as the configuration names it
- */
+/** A {@code crt-list}, or a certificate directory treated as a list of its files (manual 5.1). @param name the path as written in the configuration */
 record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
 
     private static final Pattern LINE = Pattern.compile("([^\\s\\[]+)\\s*(?:\\[([^]]*)])?\\s*(.*)");
@@ -22,20 +17,13 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
         entries = List.copyOf(entries);
     }
 
-    /**
-     * One certificate of a list.
-     *
-     * @param line its number from 1 (0 for a file found in a directory), by which commands tell
-     *     entries of one file apart
-     * @param options for this certificate
-     * @param filters the server names it is for, all of its own where there are none
-     */
+    /** One certificate of a list. @param line the line number from 1, or 0 for a file found in a directory; commands use it to distinguish entries of the same file @param options the options for this certificate @param filters the server names to serve it for; if empty, all names in the certificate */
     record Entry(int line, String file, LineOptions options, List<String> filters) {
         Entry {
             filters = List.copyOf(filters);
         }
 
-        /** Reads {@code FILE [options] [name ...]}, which must not be blank. */
+        /** Parses a non-blank line of the form {@code FILE [options] [name ...]}. */
         static Entry parse(int line, String text, CertificateSearch search) {
             Matcher parts = LINE.matcher(text.strip());
             if (!parts.matches()) {
@@ -43,7 +31,7 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
             }
             if (parts.group(3).contains("[") || parts.group(3).contains("]")) {
                 throw new IllegalArgumentException(
-                        "options stand in one pair of brackets after the file");
+                        "options must be in one pair of brackets after the file");
             }
             String options = parts.group(2) == null ? "" : parts.group(2).strip();
             List<String> names =
@@ -56,7 +44,7 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
         }
     }
 
-    /** The same list with one more line at its end. */
+    /** Returns a copy with the entry appended. */
     CertificateList with(Entry entry) {
         List<Entry> more = new ArrayList<>(entries);
         more.add(entry);
@@ -72,7 +60,7 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
         return entries.stream().filter(entry -> entry.file().equals(file)).toList();
     }
 
-    /** For an entry that is added. */
+    /** Returns the line number for a new entry. */
     int nextLine() {
         return entries.stream().mapToInt(Entry::line).max().orElse(0) + 1;
     }

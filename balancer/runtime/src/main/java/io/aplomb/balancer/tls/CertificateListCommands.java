@@ -6,10 +6,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands {@code show|add|del ssl crt-list} of the runtime socket (management manual 9.3),
- * with HAProxy 2.6's answers. A directory that {@code crt} names is such a list. Any thread.
- */
+/** The runtime API commands {@code show|add|del ssl crt-list}, with the responses of HAProxy 2.6 (management guide 9.3). A directory named by {@code crt} counts as a list. Thread-safe. */
 public final class CertificateListCommands {
 
     private static final String CANNOT_EDIT = "Can't edit the crt-list: ";
@@ -17,14 +14,12 @@ public final class CertificateListCommands {
 
     private final Supplier<LoadedTlsContexts> running;
 
-    /**
-     * @param running of the configuration in force
-     */
+    /** Creates the commands. @param running supplies the TLS contexts of the active configuration */
     public CertificateListCommands(Supplier<LoadedTlsContexts> running) {
         this.running = running;
     }
 
-    /** {@code show ssl crt-list [-n] [LIST]}. */
+    /** Runs {@code show ssl crt-list [-n] [LIST]}. */
     public String show(List<String> rest) {
         TlsFiles files = running.get().files();
         boolean numbered = !rest.isEmpty() && rest.getFirst().equals("-n");
@@ -51,11 +46,7 @@ public final class CertificateListCommands {
         return out.toString();
     }
 
-    /**
-     * {@code add ssl crt-list LIST FILE}.
-     *
-     * @param payload a line with options and names instead of the file
-     */
+    /** Runs {@code add ssl crt-list LIST FILE}. @param payload a complete line with options and names, used instead of FILE, or null */
     public String add(List<String> rest, @Nullable String payload) {
         if (rest.isEmpty() || (rest.size() < 2 && (payload == null || payload.isBlank()))) {
             return "'add ssl crtlist' expects a filename and a certificate name\n";
@@ -117,7 +108,7 @@ public final class CertificateListCommands {
                 : bundle.certificates().isEmpty() ? "certificate '" + file + "' is empty!\n" : null;
     }
 
-    /** {@code del ssl crt-list LIST FILE[:LINE]}. */
+    /** Runs {@code del ssl crt-list LIST FILE[:LINE]}. */
     public String delete(List<String> rest) {
         if (rest.size() < 2) {
             return "'del ssl crtlist' expects a filename and a certificate name\n";

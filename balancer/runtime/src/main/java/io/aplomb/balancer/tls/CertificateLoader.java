@@ -14,17 +14,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads a certificate with all that {@code global} says belongs to it: key, chain, OCSP response.
- * Any thread.
- */
+/** Loads a certificate with the key, chain and OCSP response that the {@code global} settings associate with it. Thread-safe. */
 final class CertificateLoader {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateLoader.class);
 
     private final CertificateSearch search;
 
-    /** Those of {@code issuers-chain-path}, once a certificate has needed one. */
+    /** The chains from {@code issuers-chain-path}, loaded on first use. */
     private @Nullable List<List<X509Certificate>> chains;
 
     CertificateLoader(CertificateSearch search) {
@@ -35,10 +32,7 @@ final class CertificateLoader {
         return search;
     }
 
-    /**
-     * @param former what the file held before, whose OCSP response stays if the new one is of no
-     *     use
-     */
+    /** Loads a certificate file. @param former its previous contents, whose OCSP response is kept if the new one is unusable */
     PemBundle load(String file, PemBundle former) throws IOException, GeneralSecurityException {
         PemBundle bundle = completed(CertificateFiles.withKey(Path.of(file), search).checked(file));
         Path responseFile = companion(file, Extra.OCSP);
@@ -71,7 +65,7 @@ final class CertificateLoader {
         }
     }
 
-    /** With the chain of its issuer, if it came without one. */
+    /** Adds the issuer's chain to a certificate that has none. */
     PemBundle completed(PemBundle bundle) throws IOException, GeneralSecurityException {
         if (bundle.certificates().size() == 1) {
             X509Certificate own = bundle.certificates().getFirst();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The names that a certificate is for (RFC 6125 section 6.4), in lower case. */
+/** Extracts and matches the names of a certificate in lower case (RFC 6125 section 6.4). */
 final class CertificateNames {
 
     private static final int DNS_NAME = 2;
@@ -17,7 +17,7 @@ final class CertificateNames {
 
     private CertificateNames() {}
 
-    /** The alternative names and the common name; HAProxy takes both. */
+    /** Returns the DNS alternative names and the common name, since HAProxy uses both. */
     static List<String> hosts(X509Certificate certificate) {
         return Stream.concat(
                         alternatives(certificate, DNS_NAME),
@@ -28,13 +28,13 @@ final class CertificateNames {
                 .toList();
     }
 
-    /** The wildcard that covers a name; the name itself when it has one label. */
+    /** Returns the wildcard that covers a name, or the name itself if it has a single label. */
     static String wildcardOf(String host) {
         int dot = host.indexOf('.');
         return dot <= 0 ? host : "*" + host.substring(dot);
     }
 
-    /** Whether a server that shows it is the one with this name or address. */
+    /** Returns whether the certificate is valid for the given host name or address. */
     static boolean covers(X509Certificate certificate, String name) {
         String host = name.toLowerCase(Locale.ROOT);
         List<String> own = hosts(certificate);
@@ -47,7 +47,7 @@ final class CertificateNames {
                     .map(NetUtil::createByteArrayFromIpAddressString)
                     .anyMatch(each -> Arrays.equals(each, address));
         }
-        // No wildcard covers a whole top-level domain.
+        // A wildcard must not cover a whole top-level domain.
         return host.indexOf('.') != host.lastIndexOf('.') && own.contains(wildcardOf(host));
     }
 

@@ -15,17 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/**
- * What there is to say about a certificate before clients say it.
- *
- * @param file that it is in
- * @param trouble why it cannot be used at all; empty where it can
- * @param untilMs when it ends, in milliseconds since 1970
- * @param names DNS names and addresses that it is for
- * @param chainEnds false where it says itself that there is another one above it, which is neither
- *     in the file nor one that clients have
- * @param keyFits whether the private key belongs to it
- */
+/** Diagnostic summary of a configured certificate, for finding problems before clients do. @param file the certificate file @param trouble the reason why it is unusable; empty if it is usable @param untilMs expiry time in milliseconds since the epoch @param names the DNS names and addresses that it covers @param chainEnds false if the chain refers to an issuer that is neither in the file nor in the system trust store @param keyFits whether the private key matches the certificate */
 public record CertificateReview(
         String file,
         String trouble,
@@ -34,7 +24,7 @@ public record CertificateReview(
         boolean chainEnds,
         boolean keyFits) {
 
-    /** RFC 5280 section 4.2.2.1, where an issuer's certificate can be had. */
+    /** The Authority Information Access extension, which locates the issuer's certificate (RFC 5280 section 4.2.2.1). */
     private static final String AUTHORITY_ACCESS = "1.3.6.1.5.5.7.1.1";
 
     /** The object identifier {@code id-ad-caIssuers} in DER. */
@@ -43,12 +33,12 @@ public record CertificateReview(
     private static final int NAME = 2;
     private static final int ADDRESS = 7;
 
-    /** Keeps a copy. */
+    /** Copies the list of names. */
     public CertificateReview {
         names = List.copyOf(names);
     }
 
-    /** Of all certificates of a listener, read as the proxy reads them. */
+    /** Reviews all certificates of a listener, reading them as the proxy does. */
     public static List<CertificateReview> of(TlsServer settings, CertificateSearch search) {
         List<CertificateReview> reviews = new ArrayList<>();
         for (TlsServer.Source source : settings.sources()) {

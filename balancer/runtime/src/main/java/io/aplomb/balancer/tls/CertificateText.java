@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/** What {@code show ssl cert} and {@code show ssl ca-file} say of a certificate. */
+/** Formatter for certificate details in {@code show ssl cert} and {@code show ssl ca-file}. */
 final class CertificateText {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -30,7 +30,7 @@ final class CertificateText {
 
     private CertificateText() {}
 
-    /** Several lines, from its number to who gave it out. */
+    /** Formats the lines from the serial number to the issuer. */
     static String of(X509Certificate certificate) {
         return "Serial: %s\nnotBefore: %s\nnotAfter: %s\n"
                         .formatted(
@@ -48,7 +48,7 @@ final class CertificateText {
                                 name(certificate.getIssuerX500Principal()));
     }
 
-    /** Of all but the first. */
+    /** Formats the subject and issuer of each certificate after the first. */
     static String chain(List<X509Certificate> certificates) {
         return certificates.stream()
                 .skip(1)
@@ -91,7 +91,7 @@ final class CertificateText {
         }
     }
 
-    /** RFC 5280 section 4.2.1.6, in the words of OpenSSL. */
+    /** Returns OpenSSL's label for a general name type (RFC 5280 section 4.2.1.6). */
     private static String kind(Object tag) {
         return switch ((Integer) tag) {
             case 1 -> "email:";

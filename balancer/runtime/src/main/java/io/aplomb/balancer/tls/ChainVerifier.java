@@ -18,15 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Verifies one chain and goes on after an error, as {@code crt-ignore-err} and {@code ssl_c_verify}
- * need. The JDK's validator stops at the first, so the usual errors are looked for here; it then
- * has the last word on all else in RFC 5280 section 6. As with OpenSSL, a good path ends at a
- * trusted certificate that issued itself.
- */
+/** Certificate chain verifier that continues after an error, as {@code crt-ignore-err} and {@code ssl_c_verify} require. The JDK's validator stops at the first error, so this class checks the common ones itself and leaves the rest of RFC 5280 section 6 to the JDK. As in OpenSSL, a valid path ends at a trusted self-issued certificate. */
 final class ChainVerifier {
 
-    /** Of a path, and of the peer's certificates that are looked at: each costs signatures. */
+    /** Limits the path length and the number of peer certificates examined, since each costs signature checks. */
     private static final int MAX_CERTIFICATES = 10;
 
     private static final String DELTA_CRL = "2.5.29.27";
@@ -62,15 +57,13 @@ final class ChainVerifier {
         this.now = now;
     }
 
-    /**
-     * @param sent by the peer, its own first
-     */
+    /** Verifies a chain. @param sent the peer's certificates, leaf first */
     static Verification verify(
             List<X509Certificate> sent, Trust trust, Purpose purpose, Instant now) {
         ChainVerifier verifier = new ChainVerifier(trust, now);
         try {
             List<X509Certificate> parsed = new ArrayList<>();
-            // Netty's own are wrappers, which are equal to no other certificate.
+            // Reparse, because Netty's wrapper certificates equal no other certificate.
             for (X509Certificate each : sent.subList(0, Math.min(sent.size(), MAX_CERTIFICATES))) {
                 parsed.add(PemBundle.certificate(each.getEncoded()));
             }
@@ -126,7 +119,7 @@ final class ChainVerifier {
         }
     }
 
-    /** Several may have the issuer's name: renewed ones, cross-signed ones. */
+    /** Finds the best issuer. Renewed and cross-signed certificates may share the issuer's name. */
     private Optional<X509Certificate> issuerAmong(List<X509Certificate> candidates) {
         X509Certificate below = path.getLast();
         return candidates.stream()
@@ -212,18 +205,19 @@ final class ChainVerifier {
         }
     }
 
-    /** Names, policies, critical extensions, weak algorithms: the JDK's part. */
+    /** Lets the JDK check name constraints, policies, critical extensions and weak algorithms. */
     private void checkConstraints() throws GeneralSecurityException {
         X509Certificate top = path.getLast();
-        // The JDK reads no constraints in an anchor, so a root that has some is part of the path
-        // too.
+        // The JDK ignores constraints in a trust anchor, so a constrained root is also added to
+        // the path.
         List<X509Certificate> below =
                 isRoot(top) && top.getExtensionValue(NAME_CONSTRAINTS) != null
                         ? path
                         : path.subList(0, path.size() - 1);
         PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(top, null)));
         parameters.setRevocationEnabled(false);
-        // When all were valid: an expiry that is ignored must not hide what else is wrong.
+        // Validate at the latest start of validity, so that an ignored expiry does not hide other
+        // errors.
         parameters.setDate(
                 Collections.max(below.stream().map(X509Certificate::getNotBefore).toList()));
         try {
@@ -265,10 +259,7 @@ final class ChainVerifier {
         return isNamedBy(certificate, certificate);
     }
 
-    /**
-     * Whether a certificate names the other as its issuer. Where keys have identifiers, a namesake
-     * with another key is not meant.
-     */
+    /** Returns whether the certificate names the other as its issuer. If both have key identifiers, the signature must match too. */
     static boolean isNamedBy(X509Certificate issuer, X509Certificate certificate) {
         return issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())
                 && (certificate.getExtensionValue(AUTHORITY_KEY) == null

@@ -10,12 +10,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** The JDK's TLS for health checks, which run in blocking style on threads of their own. */
+/** Factory for the JDK TLS contexts of health checks, which use blocking I/O on their own threads. */
 final class CheckTlsContexts {
 
     private CheckTlsContexts() {}
 
-    /** For a server's settings. */
+    /** Creates the context for a server's TLS settings. */
     static CheckTls of(TlsClient settings, TlsFiles files) throws GeneralSecurityException {
         TrustManager[] trust = {PeerTrust.inServers(settings, files)};
         KeyManager @Nullable [] keys =
@@ -28,7 +28,7 @@ final class CheckTlsContexts {
                 JdkParameters.suites(settings.negotiation()));
     }
 
-    /** For a server whose line says nothing of TLS: certificates are not verified. */
+    /** Creates the context for a server without TLS settings, which does not verify certificates. */
     static CheckTls unverified() {
         try {
             return new CheckTls(

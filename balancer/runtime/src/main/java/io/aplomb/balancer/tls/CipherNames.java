@@ -1,13 +1,13 @@
 package io.aplomb.balancer.tls;
 
-/** The JDK's names of cipher suites in OpenSSL's words, which logs and expressions use. */
+/** Converts the JDK's cipher suite names to OpenSSL's, which logs and expressions use. */
 final class CipherNames {
 
     private static final int UNKNOWN = -1;
 
     private CipherNames() {}
 
-    /** TLS 1.3 names are the same in both; older ones lose their prefix and their underscores. */
+    /** Converts a name. TLS 1.3 names are identical; older ones lose their prefix and use hyphens. */
     static String openSsl(String suite) {
         if (!suite.contains("_WITH_")) {
             return suite;

@@ -16,14 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What of a client's first message decides about certificate and settings (RFC 8446 section 4.1.2).
- *
- * @param serverName as it was sent (RFC 6066 section 3), null for none
- * @param protocols of ALPN (RFC 7301)
- * @param namesSession it brings a session id, and no ticket that would count instead (RFC 5077
- *     section 3.4)
- */
+/** The parts of a ClientHello that select the certificate and settings (RFC 8446 section 4.1.2). @param serverName the SNI name as sent (RFC 6066 section 3), or null @param protocols the ALPN protocols (RFC 7301) @param namesSession whether it has a session id and no ticket, which would take precedence (RFC 5077 section 3.4) */
 record ClientHello(
         @Nullable String serverName,
         List<String> protocols,
@@ -40,13 +33,13 @@ record ClientHello(
     private static final int VERSIONS = 43;
     private static final int TLS_1_0 = 0x0301;
 
-    /** The low byte of the signature schemes of ECDSA. */
+    /** The low byte of the ECDSA signature schemes. */
     private static final int ECDSA = 3;
 
-    /** Stands for what is no hello; the engine says what is wrong with it. */
+    /** Placeholder for an unparsable message; the TLS engine reports the actual error. */
     static final ClientHello UNREADABLE = of(0, false, Unpooled.EMPTY_BUFFER, Map.of());
 
-    /** Reads the message behind its type and length; throws nothing, whatever the bytes. */
+    /** Parses the message body after its type and length. Never throws, whatever the input. */
     static ClientHello read(ByteBuf message) {
         try {
             ByteBuf in = message.slice();
@@ -92,12 +85,12 @@ record ClientHello(
                         copy(vector16(extensions.get(SIGNATURES)))));
     }
 
-    /** The name to look for: in lower case, empty for none. */
+    /** Returns the server name in lower case, or an empty string. */
     String host() {
         return serverName == null ? "" : serverName.toLowerCase(Locale.ROOT);
     }
 
-    /** The highest of our versions that the client speaks; that of its hello when there is none. */
+    /** Returns the highest enabled version that the client supports, or else the version of its hello. */
     String version(List<String> ours) {
         for (String name : ours.reversed()) {
             int code = TLS_1_0 + TlsParameters.VERSIONS.indexOf(name);
@@ -114,10 +107,7 @@ record ClientHello(
                                 offer.version() - TLS_1_0, 0, TlsParameters.VERSIONS.size() - 1));
     }
 
-    /**
-     * Whether the client can use an ECDSA certificate; before TLS 1.3 that takes a cipher suite
-     * too.
-     */
+    /** Returns whether the client can use an ECDSA certificate. Before TLS 1.3, this also requires an ECDSA cipher suite. */
     boolean takesEcdsa(List<String> ourVersions) {
         return ClientOffer.codes(offer.signatures()).anyMatch(scheme -> (scheme & 0xFF) == ECDSA)
                 && (version(ourVersions).equals("TLSv1.3")

@@ -25,22 +25,18 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes Netty's contexts of settings and the files they name. */
+/** Factory that builds Netty TLS contexts from settings and the files that they name. */
 final class ContextFactory {
 
-    /** Sessions kept of the servers that have equal settings; each new connection takes one. */
+    /** Session cache size for all servers with equal settings; each new connection consumes one session. */
     private static final int SERVER_SESSIONS = 1_024;
 
-    /** RFC 8446 section 4.6.1: no ticket lasts so long. The JDK's only way to give out none. */
+    /** Exceeds the maximum ticket lifetime (RFC 8446 section 4.6.1), which is the only way to make the JDK issue no tickets. */
     private static final Duration BEYOND_TICKETS = Duration.ofDays(8);
 
     private ContextFactory() {}
 
-    /**
-     * For one certificate of a {@code bind} line.
-     *
-     * @throws GeneralSecurityException for settings that the engine cannot have
-     */
+    /** Builds the context for one certificate of a {@code bind} line. @throws GeneralSecurityException if the engine does not support the settings */
     static HeldContext server(
             Site.Plan plan, PeerTrust trust, TlsTuning tuning, @Nullable KeyLog keyLog)
             throws IOException, GeneralSecurityException {
@@ -64,10 +60,7 @@ final class ContextFactory {
         return new HeldContext(context, tuning, null);
     }
 
-    /**
-     * For its clients of TLS 1.3, where {@link JdkParameters#areNeeded}. The JDK's ticket keys are
-     * each context's own, so no session is resumed where clients are judged otherwise.
-     */
+    /** Builds the JDK context for TLS 1.3 clients if {@link JdkParameters#areNeeded}. Each JDK context has its own ticket keys, so sessions do not resume across different verification settings. */
     static HeldContext restrictedServer(Site.Plan plan, PeerTrust trust, TlsTuning tuning)
             throws IOException {
         SslContextBuilder builder = serverBuilder(plan, trust, tuning).sslProvider(SslProvider.JDK);
@@ -92,10 +85,7 @@ final class ContextFactory {
                         });
     }
 
-    /**
-     * A resumed session is not verified again, and ticket keys are shared. So it is good only where
-     * the same certificate is shown and clients are judged alike: a new CRL ends it.
-     */
+    /** Computes the session id context. Resumed sessions are not verified again and ticket keys are shared, so a session must be tied to the certificate and the client verification settings. A new CRL invalidates it. */
     private static byte[] sessionScope(Site.Plan plan) throws GeneralSecurityException {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         TlsServer.ClientVerification clients = plan.settings().clients();
@@ -117,11 +107,11 @@ final class ContextFactory {
         return digest.digest(policy.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** For a {@code server} line. */
+    /** Builds the context for a {@code server} line. */
     static HeldContext client(TlsClient settings, TlsFiles files, TlsTuning tuning)
             throws IOException, GeneralSecurityException {
         SslContextBuilder builder = SslContextBuilder.forClient().sessionCacheSize(SERVER_SESSIONS);
-        builder.endpointIdentificationAlgorithm(null); // PeerTrust compares names
+        builder.endpointIdentificationAlgorithm(null); // PeerTrust verifies the host name.
         builder.trustManager(PeerTrust.inServers(settings, files));
         if (settings.certificate() != null) {
             builder.keyManager(OneKeyManager.factory(files.shown(settings.certificate())));
@@ -136,7 +126,7 @@ final class ContextFactory {
         SslContext context = build(builder, settings.negotiation(), true);
         if (context.sessionContext() instanceof OpenSslSessionContext sessions) {
             sessions.setSessionCacheEnabled(!settings.noReuse());
-            sessions.setTicketKeys(); // without keys: only switches tickets on
+            sessions.setTicketKeys(); // Without arguments, this only enables tickets.
         }
         return new HeldContext(context, tuning, null);
     }

@@ -6,12 +6,12 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
-/** Parts of distinguished names (RFC 4514). */
+/** Extracts attributes from distinguished names (RFC 4514). */
 public final class DistinguishedNames {
 
     private DistinguishedNames() {}
 
-    /** The most specific CN. */
+    /** Returns the most specific CN. */
     public static Optional<String> commonName(X500Principal principal) {
         try {
             return new LdapName(principal.getName())

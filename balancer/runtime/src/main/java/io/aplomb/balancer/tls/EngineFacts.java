@@ -11,23 +11,15 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the standard interface of TLS does not tell about a connection, nor let one set. BoringSSL
- * tells all of it as long as the connection lives; of the JDK's engine only can be found out
- * whether it resumed a session.
- */
+/** Access to TLS connection details and settings that {@code SSLEngine} does not expose. BoringSSL provides all of them while the connection is open; for the JDK's engine, only session resumption can be detected. */
 final class EngineFacts {
 
-    /** Under which a session keeps the engine that made it. */
+    /** Key under which a session stores the engine that created it. */
     private static final String MAKER = "io.aplomb.proxy.tls.maker";
 
     private EngineFacts() {}
 
-    /**
-     * An engine of the JDK is asked for a certificate, which it is in full handshakes only (RFC
-     * 5246 section 7.3, RFC 8446 section 2.2). A session that it resumes carries another engine's
-     * name, or none when it came out of a ticket.
-     */
+    /** Marks a full handshake on a JDK engine, which selects a certificate only in that case (RFC 5246 section 7.3, RFC 8446 section 2.2). A resumed session refers to another engine, or to none if it came from a ticket. */
     static void certificateChosen(SSLEngine engine) {
         SSLSession made = engine.getHandshakeSession();
         if (!(engine instanceof ReferenceCountedOpenSslEngine) && made != null) {
@@ -35,17 +27,14 @@ final class EngineFacts {
         }
     }
 
-    /**
-     * {@code no-tls-tickets} (manual 5.1): sessions of TLS 1.2 are remembered here instead, by
-     * their id. The JDK has one switch for all, on its command line.
-     */
+    /** Applies {@code no-tls-tickets} (manual 5.1), so TLS 1.2 sessions are cached by id instead. Affects only BoringSSL; the JDK has just a JVM-wide switch. */
     static void withoutTickets(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setOptions(openSsl.sslPointer(), SSL.SSL_OP_NO_TICKET);
         }
     }
 
-    /** Whether the server's handshake that has just ended resumed a session. */
+    /** Returns whether the server handshake that just finished resumed a session. */
     static boolean resumed(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             long pointer = openSsl.sslPointer();
@@ -77,12 +66,12 @@ final class EngineFacts {
         return read(engine, BoringSsl::tlsUnique);
     }
 
-    /** While the handshake goes on; OpenSSL tells it that early only with TLS 1.3. */
+    /** Returns the cipher suite during the handshake. OpenSSL reports it that early only for TLS 1.3. */
     static @Nullable String cipher(SSLEngine engine) {
         return isTls13(engine) ? read(engine, SSL::getCipherForSSL) : null;
     }
 
-    /** While the handshake goes on, once the hellos have been exchanged. */
+    /** Returns whether TLS 1.3 was negotiated. Valid during the handshake once the hellos have been exchanged. */
     static boolean isTls13(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine) {
             return JdkParameters.TLS_1_3.equals(read(engine, SSL::getVersion));
@@ -91,7 +80,7 @@ final class EngineFacts {
         return made != null && JdkParameters.TLS_1_3.equals(made.getProtocol());
     }
 
-    /** The group of the key exchange, as HAProxy writes it. */
+    /** Returns the key exchange group in HAProxy's notation. */
     static @Nullable String curve(SSLEngine engine) {
         String name = read(engine, EngineFacts::groupName);
         return name == null || !name.startsWith("P-")
@@ -107,7 +96,7 @@ final class EngineFacts {
         }
     }
 
-    /** Has a client send SNI. With BoringSSL the standard way would set all else anew too. */
+    /** Makes a client engine send SNI. With BoringSSL, the standard API would also reapply all other parameters. */
     static void askFor(SSLEngine engine, String serverName) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             SSL.setTlsExtHostName(openSsl.sslPointer(), serverName);

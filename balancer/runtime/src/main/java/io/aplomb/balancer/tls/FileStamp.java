@@ -8,16 +8,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 
-/**
- * By what a file is known to be another than before, behind whatever symbolic links.
- *
- * @param key the file's number on its disk, empty where it is not there
- */
+/** File attributes used to detect a change, following symbolic links. @param key the file key (device and inode), or empty if the file does not exist */
 record FileStamp(String key, FileTime modified, long sizeBytes) {
 
     static final FileStamp ABSENT = new FileStamp("", FileTime.fromMillis(0), 0);
 
-    /** Of a file and of its companions. */
+    /** Returns the stamps of a certificate file and its auxiliary files. */
     static List<FileStamp> withCompanions(String name, CertificateSearch search) {
         Path file = Path.of(name);
         return List.of(

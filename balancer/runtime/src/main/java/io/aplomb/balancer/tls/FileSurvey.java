@@ -12,11 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Root's reading of a configuration on behalf of a process that it does not trust. What that
- * process could have changed is not looked at: it counts as an empty file, so that it neither leads
- * root to other files nor keeps it from reading the rest. For one thread.
- */
+/** Collects, as root, the files that a configuration needs on behalf of an untrusted, unprivileged process. A file that this process could have modified is not read and counts as empty, so it can neither direct root to other files nor stop it from reading the rest. Not thread-safe. */
 public final class FileSurvey {
 
     static final ScopedValue<FileSurvey> CURRENT = ScopedValue.newInstance();
@@ -28,7 +24,7 @@ public final class FileSurvey {
         this.custody = custody;
     }
 
-    /** Notes all that is asked of {@link StartupFiles} meanwhile, unless everybody may read it. */
+    /** Runs the action and records all files that it accesses through {@link StartupFiles}, except world-readable ones. */
     public static Handout of(Custody custody, Runnable reading) {
         FileSurvey survey = new FileSurvey(custody);
         ScopedValue.where(CURRENT, survey).run(reading);
@@ -41,7 +37,7 @@ public final class FileSurvey {
         return new Handout(survey.found);
     }
 
-    /** Null where it is missing or withheld, which is noted. */
+    /** Resolves a path. If it is missing or withheld, records that and returns null. */
     private @Nullable Path real(Path path) {
         try {
             return custody.resolve(path);
@@ -62,12 +58,12 @@ public final class FileSurvey {
         return found.get(path.toAbsolutePath()) instanceof Handout.Withheld;
     }
 
-    /** Nothing is handed out for being asked after: a key may lie beside a file that needs none. */
+    /** Tests for existence without collecting the file, since an unneeded key may lie next to a certificate. */
     boolean exists(Path path) {
         return real(path) != null || isWithheld(path);
     }
 
-    /** Of a file that the configuration names: it is handed out even if a later line is wrong. */
+    /** Collects a file that the configuration names, so that it is passed on even if a later line is invalid. */
     boolean isReadable(Path file) {
         try {
             byte[] _ = bytes(file);
@@ -108,7 +104,7 @@ public final class FileSurvey {
         }
     }
 
-    /** Entries that are withheld are named, so that nobody goes on without them unawares. */
+    /** Lists a directory, including withheld entries so that they are not silently skipped. */
     List<Path> names(Path directory) {
         if (found.get(directory.toAbsolutePath()) instanceof Handout.Directory listed) {
             return listed.names();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Who uses a file: listeners, once for each time they name it, and ways to speak to servers. */
+/** Counts the uses of a file: one per reference in a listener, and one per server's TLS settings. */
 final class FileUses {
 
     private final LoadedTlsContexts contexts;
@@ -40,7 +40,7 @@ final class FileUses {
                         .count();
     }
 
-    /** Of {@code ca-file} and {@code crl-file}: each certificate of a listener counts. */
+    /** Counts the uses as {@code ca-file} or {@code crl-file}, once for each certificate of a listener. */
     int ofTrust(String file) {
         int uses = 0;
         for (TlsServer settings : listeners()) {
@@ -60,7 +60,7 @@ final class FileUses {
         return uses;
     }
 
-    /** The {@code bind} lines that show the first certificate of this list to whom none fits. */
+    /** Returns the {@code bind} lines that use the list's first certificate as their default. */
     List<String> defaultOf(CertificateList list) {
         List<String> lines = new ArrayList<>();
         for (Bind bind : contexts.binds()) {

@@ -13,13 +13,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes certificate files over when they were renewed on disk, in place, by renaming or behind
- * symbolic links. What cannot be used is refused with a line in the log, and the former one stays.
- *
- * <p>It looks at the files instead of having the kernel tell: that sees through links to other
- * folders and over network file systems, and costs a few microseconds a file.
- */
+/** Reloads certificate files that were replaced on disk, whether in place, by renaming or through symbolic links. An unusable file is logged and its previous contents stay in use. <p>Polls instead of using kernel notifications: polling works through links to other directories and on network file systems, and costs a few microseconds per file. */
 public final class FileWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileWatch.class);
@@ -27,10 +21,10 @@ public final class FileWatch implements AutoCloseable {
 
     private final LoadedTlsContexts contexts;
 
-    /** Files as they were when they were read, or refused. */
+    /** Stamps of the files when they were last loaded or rejected. */
     private final Map<String, List<FileStamp>> judged;
 
-    /** Files as the last look found them: one that is being written changes from look to look. */
+    /** Stamps from the previous poll; a file that is being written differs between polls. */
     private final Map<String, List<FileStamp>> seen = new HashMap<>();
 
     private final Thread thread =
@@ -41,7 +35,7 @@ public final class FileWatch implements AutoCloseable {
         this.judged = new HashMap<>(contexts.stamps());
     }
 
-    /** Watches until it is closed. */
+    /** Starts a watcher that runs until it is closed. */
     public static FileWatch start(LoadedTlsContexts contexts) {
         FileWatch watch = new FileWatch(contexts);
         watch.thread.start();
@@ -55,11 +49,11 @@ public final class FileWatch implements AutoCloseable {
                 look();
             }
         } catch (InterruptedException closed) {
-            // This is how it ends.
+            // Normal termination.
         }
     }
 
-    /** Looks once; a file is taken over when two looks in a row found the same new one. */
+    /** Polls once. A file is reloaded when two consecutive polls have found the same new stamp. */
     void look() {
         List<String> changed = changed();
         if (!changed.isEmpty()) {
@@ -99,7 +93,7 @@ public final class FileWatch implements AutoCloseable {
             if (files.certificates().containsKey(name)) {
                 PemBundle renewed = files.loader().load(name, files.certificates().get(name));
                 if (renewed.equals(files.certificates().get(name))) {
-                    return; // touched, or written by us
+                    return; // Only touched, or written by this process.
                 }
                 contexts.change(now -> now.withCertificate(name, renewed));
             }
@@ -120,7 +114,7 @@ public final class FileWatch implements AutoCloseable {
                     unusable instanceof NoSuchFileException missing
                             ? "there is no file " + missing.getFile()
                             : String.valueOf(unusable.getMessage());
-            LOG.warn("{} has changed and cannot be used, the former stays: {}", name, why);
+            LOG.warn("{} has changed but is unusable; keeping the previous version: {}", name, why);
         }
     }
 

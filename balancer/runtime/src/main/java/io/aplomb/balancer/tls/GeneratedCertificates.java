@@ -36,20 +36,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * {@code generate-certificates} (manual 5.1): a certificate for any name, with the key of the
- * default one. Making one costs a signature, about as much as the handshake. Any thread.
- */
+/** Implementation of {@code generate-certificates} (manual 5.1), which issues a certificate for any name using the default certificate's key. Each costs one signature, about as much as a handshake. Thread-safe. */
 final class GeneratedCertificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(GeneratedCertificates.class);
     private static final Pattern HOST = Pattern.compile("[a-z0-9_.-]{1,253}");
     private static final Duration VALIDITY = Duration.ofDays(365);
 
-    /** For clients whose clock is wrong. */
+    /** Tolerance for clients with an inaccurate clock. */
     private static final Duration MARGIN = Duration.ofDays(1);
 
-    /** RFC 5280 appendix A.1; a longer name is only an alternative one. */
+    /** Limit from RFC 5280 appendix A.1; a longer name appears only as an alternative name. */
     private static final int MAX_COMMON_NAME_CHARS = 64;
 
     private static final int SERIAL_BITS = 127;
@@ -59,7 +56,7 @@ final class GeneratedCertificates {
     private final Site model;
     private final int capacity;
 
-    /** The least recently used first. */
+    /** In least-recently-used order. */
     private final SequencedMap<String, Site> cache = new LinkedHashMap<>();
 
     GeneratedCertificates(PemBundle signer, Site model, int capacity) {
@@ -72,7 +69,7 @@ final class GeneratedCertificates {
         return signer;
     }
 
-    /** Null for what is no host name, and when none can be made. */
+    /** Returns the site for a host, or null if the name is invalid or generation fails. */
     @Nullable Site siteFor(String host) {
         if (!HOST.matcher(host).matches()) {
             return null;

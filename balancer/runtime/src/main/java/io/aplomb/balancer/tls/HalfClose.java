@@ -15,14 +15,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/**
- * Makes close_notify end one direction, as FIN does (RFC 8446 section 6.1; HAProxy does so in all
- * versions of TLS). BoringSSL can, but Netty's engine ends both. Stands between the socket and the
- * TLS handler; on the channel's loop only.
- */
+/** Makes close_notify close only one direction, like a TCP FIN (RFC 8446 section 6.1; HAProxy does this in all TLS versions). BoringSSL supports it, but Netty's engine closes both. Sits between the socket and the TLS handler. Confined to the channel's event loop. */
 public final class HalfClose extends ChannelInboundHandlerAdapter {
 
-    /** An engine that has this set takes the peer's close_notify as dealt with. */
+    /** With this field set, the engine treats the peer's close_notify as already handled. */
     private static final VarHandle RECEIVED_SHUTDOWN = receivedShutdown();
 
     private final ReferenceCountedOpenSslEngine engine;
@@ -32,7 +28,7 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         this.engine = engine;
     }
 
-    /** For a connection that is set up. No effect without TLS, or with the JDK's engine. */
+    /** Enables half-close on an established connection. Has no effect without TLS or with the JDK's engine. */
     public static void allow(Channel channel) {
         ChannelHandlerContext place = channel.pipeline().context(SslHandler.class);
         if (place != null) {
@@ -40,7 +36,7 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** For a handler that is in that place, or is about to take it. */
+    /** Enables half-close for a handler that is at the given pipeline position or about to replace it. */
     static void allow(ChannelHandlerContext place, SslHandler handler) {
         Boolean wanted = place.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
         if (Boolean.TRUE.equals(wanted)
@@ -50,10 +46,7 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /**
-     * Ends the output of a channel that has written all. Under TLS close_notify goes first: OpenSSL
-     * takes a bare FIN for a truncation.
-     */
+    /** Shuts down the output of a channel that has finished writing. With TLS, close_notify is sent first, because OpenSSL treats a bare FIN as truncation. */
     public static void shutdownOutput(DuplexChannel channel) {
         HalfClose tls = channel.pipeline().get(HalfClose.class);
         long pointer = tls == null ? 0 : tls.engine.sslPointer();
@@ -64,7 +57,7 @@ public final class HalfClose extends ChannelInboundHandlerAdapter {
         if (SSL.shutdownSSL(pointer) < 0) {
             SSL.clearError();
         }
-        // The alert waits in the engine for the next write.
+        // The engine holds the alert until the next write.
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                 .addListener(
                         _ -> {

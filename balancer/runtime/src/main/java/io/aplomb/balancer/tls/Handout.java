@@ -12,29 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** What root has found where a configuration led it, for a process that may not look there. */
+/** Immutable set of the files that root collected for a configuration, for a process that lacks permission to read them. */
 public final class Handout {
 
-    /** What is at a path. */
+    /** The result for one path. */
     sealed interface Entry {}
 
     record File(FileStamp stamp, Bytes content) implements Entry {}
 
-    /**
-     * @param names of its regular files
-     */
+    /** A directory listing. @param names the names of its regular files */
     record Directory(FileStamp stamp, List<Path> names) implements Entry {}
 
     record Missing() implements Entry {}
 
-    /** Root has not looked, or could not. */
+    /** A path that root declined or failed to read. */
     record Withheld(String reason) implements Entry {}
 
     private final Map<Path, Entry> entries;
 
-    /**
-     * @param entries by absolute paths
-     */
+    /** Creates the set. @param entries the entries by absolute path */
     Handout(Map<Path, Entry> entries) {
         this.entries = Map.copyOf(entries);
     }
@@ -43,7 +39,7 @@ public final class Handout {
         return entries;
     }
 
-    /** In the form that {@link #read} takes. */
+    /** Serializes the set in the format of {@link #read}. */
     public void write(DataOutput out) throws IOException {
         out.writeInt(entries.size());
         for (Map.Entry<Path, Entry> each : entries.entrySet()) {
@@ -83,7 +79,7 @@ public final class Handout {
         out.writeLong(stamp.sizeBytes());
     }
 
-    /** What root has written: sizes are believed. */
+    /** Deserializes a set. The input comes from root, so its sizes are trusted. */
     public static Handout read(DataInput in) throws IOException {
         Map<Path, Entry> entries = new HashMap<>();
         for (int left = in.readInt(); left > 0; left--) {
@@ -98,7 +94,7 @@ public final class Handout {
             case 'd' -> new Directory(stamp(in), names(in));
             case 'm' -> new Missing();
             case 'w' -> new Withheld(in.readUTF());
-            default -> throw new IOException("an entry of an unknown kind");
+            default -> throw new IOException("unknown entry type");
         };
     }
 

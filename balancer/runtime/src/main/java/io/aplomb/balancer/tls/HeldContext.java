@@ -14,11 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A context that is freed once nobody can make a connection with it any more. Sessions of a former
- * configuration may connect with theirs for hours, so nobody can say when that is but the
- * collector. Connections hold references of their own. Any thread.
- */
+/** TLS context whose native memory is freed when it becomes unreachable. Sessions of a previous configuration may open connections with it for hours, so only the garbage collector knows when that is. Connections hold their own references. Thread-safe. */
 final class HeldContext {
 
     private static final Cleaner CLEANER = Cleaner.create();
@@ -36,17 +32,12 @@ final class HeldContext {
         var _ = CLEANER.register(this, () -> ReferenceCountUtil.release(context));
     }
 
-    /** For a client that was accepted. */
+    /** Creates the handler for an accepted client connection. */
     SslHandler newHandler(ByteBufAllocator allocator) {
         return prepared(context.newHandler(allocator));
     }
 
-    /**
-     * For a connection to a server.
-     *
-     * @param sessionKey under which its session is kept
-     * @param resumes false has the JDK's engine keep none, as it does for a peer without a port
-     */
+    /** Creates the handler for a connection to a server. @param sessionKey the key in the session cache @param resumes if false, the JDK's engine caches no session, as for a peer without a port */
     SslHandler newHandler(ByteBufAllocator allocator, String sessionKey, boolean resumes) {
         return prepared(
                 context.newHandler(allocator, sessionKey, parameters == null || resumes ? 0 : -1));
@@ -66,7 +57,7 @@ final class HeldContext {
         }
     }
 
-    /** The first key encrypts from now on. The JDK's engine has keys of its own. */
+    /** Sets the ticket keys, the first of which encrypts. The JDK's engine uses its own keys. */
     void useTicketKeys(List<Bytes> keys) {
         try {
             if (context.sessionContext() instanceof OpenSslSessionContext sessions) {
@@ -80,7 +71,7 @@ final class HeldContext {
         }
     }
 
-    /** The engine encrypts with AES-128: of a key of 80 bytes it takes 48. */
+    /** Converts a key. The engine uses AES-128, so it takes only 48 bytes of an 80-byte key. */
     private static OpenSslSessionTicketKey ticketKey(Bytes key) {
         byte[] all = key.toArray();
         return new OpenSslSessionTicketKey(

@@ -18,16 +18,13 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Waits for a client's hello, then gives its place to the TLS engine of the site that was asked
- * for. One for each connection.
- */
+/** Waits for the ClientHello, then replaces itself with the TLS handler of the requested site. One instance per connection. */
 final class HelloReader extends SslClientHelloHandler<ClientHello> {
 
     /** A record with the fatal alert {@code unrecognized_name} (RFC 6066 section 3). */
     private static final byte[] UNRECOGNIZED_NAME = {21, 3, 3, 0, 2, 2, 112};
 
-    /** Enough to tell HTTP by. */
+    /** Enough bytes to recognize plain HTTP. */
     private static final int HEADER_BYTES = 5;
 
     private static final Pattern HTTP = Pattern.compile("GET |POST |HEAD |PUT ");
@@ -47,7 +44,7 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
         facts.attachTo(ctx.channel());
     }
 
-    /** Text costs no engine, and gets OpenSSL's reason: no record of TLS begins with a letter. */
+    /** Rejects plain text with OpenSSL's error and without creating an engine; no TLS record starts with a letter. */
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
             throws Exception {
@@ -99,7 +96,7 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
                                     site.tuning().maxRecordBytes(),
                                     handler::setWrapDataSize));
         }
-        // Under TLS no exception tells of a failed write: the close has to.
+        // With TLS, a failed write raises no exception, so closing the channel must signal it.
         ctx.channel().config().setAutoClose(true);
         HalfClose.allow(ctx, handler);
         facts.accepted(handler, hello, site);
@@ -115,7 +112,7 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
         ChannelFuture _ = ctx.close();
     }
 
-    /** Nothing leaves in clear, such as the error page of a timeout. */
+    /** Discards writes, so that nothing, such as a timeout error page, is sent unencrypted. */
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         ReferenceCountUtil.release(message);

@@ -10,31 +10,24 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/**
- * Settings for the JDK's engine, which stands in where {@code ciphersuites} forbids a suite of TLS
- * 1.3: BoringSSL has no way to switch one off.
- *
- * @param suites of all versions, the preferred first
- * @param groups empty for the JDK's own choice
- * @param ownOrder whether a server chooses by its own order of suites
- */
+/** Settings for the JDK's engine, which is used when {@code ciphersuites} excludes a TLS 1.3 suite, because BoringSSL cannot disable those. @param suites the suites of all versions, in order of preference @param groups empty for the JDK's defaults @param ownOrder whether the server's suite order takes precedence */
 record JdkParameters(
         List<String> versions, List<String> suites, List<String> groups, boolean ownOrder) {
     static final String TLS_1_3 = "TLSv1.3";
 
-    /** Those that both engines have. */
+    /** The TLS 1.3 suites that both engines support. */
     private static final List<String> MODERN =
             List.of(
                     "TLS_AES_256_GCM_SHA384",
                     "TLS_CHACHA20_POLY1305_SHA256",
                     "TLS_AES_128_GCM_SHA256");
 
-    /** Whether BoringSSL could agree on a suite that is forbidden. */
+    /** Returns whether BoringSSL could negotiate an excluded suite. */
     static boolean areNeeded(Negotiation wanted) {
         return versions(wanted).contains(TLS_1_3) && modern(wanted).size() < MODERN.size();
     }
 
-    /** For TLS 1.3 alone: a hello tells in time whether BoringSSL can serve the client. */
+    /** Returns a listener's settings for TLS 1.3 only; the ClientHello shows in time whether BoringSSL can serve a client. */
     static JdkParameters ofListener(TlsServer settings) {
         return new JdkParameters(
                 List.of(TLS_1_3),
@@ -47,7 +40,7 @@ record JdkParameters(
         return new JdkParameters(versions(wanted), suites(wanted), groups(wanted), false);
     }
 
-    /** What {@code ciphersuites} and {@code ciphers} allow; empty when neither is written. */
+    /** Returns the suites allowed by {@code ciphersuites} and {@code ciphers}; empty if neither is set. */
     static List<String> suites(Negotiation wanted) throws GeneralSecurityException {
         if (wanted.ciphers() == null && wanted.cipherSuites() == null) {
             return List.of();

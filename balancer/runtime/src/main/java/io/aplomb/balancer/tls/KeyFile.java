@@ -13,16 +13,12 @@ import java.security.spec.ECPublicKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import org.bouncycastle.jcajce.provider.asymmetric.util.EC5Util;
 
-/** Keys that stand in files without a certificate. */
+/** Reader for private key files without a certificate. */
 public final class KeyFile {
 
     private KeyFile() {}
 
-    /**
-     * Reads a private key in any of its forms, and works its public one out.
-     *
-     * @throws GeneralSecurityException for what is no RSA or elliptic key
-     */
+    /** Reads a private key in any supported format and derives its public key. @throws GeneralSecurityException if the file holds no RSA or EC key */
     public static KeyPair read(Path file) throws IOException, GeneralSecurityException {
         PrivateKey key = CertificateFiles.read(file).key();
         if (key == null) {
@@ -47,7 +43,7 @@ public final class KeyFile {
                                                             .getG()
                                                             .multiply(curve.getS())),
                                             curve.getParams()));
-            default -> throw new GeneralSecurityException("no key of RSA or an elliptic curve");
+            default -> throw new GeneralSecurityException("not an RSA or EC key");
         };
     }
 }

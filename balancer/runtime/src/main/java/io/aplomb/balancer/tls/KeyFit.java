@@ -7,12 +7,12 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
 
-/** Whether a private key belongs to a certificate. */
+/** Checks whether a private key matches a certificate. */
 final class KeyFit {
 
     private KeyFit() {}
 
-    /** Compares numbers, or signs something and sees whether the certificate confirms it. */
+    /** Compares the RSA moduli, or for other key types verifies a test signature with the certificate. */
     static boolean fits(PrivateKey key, X509Certificate certificate)
             throws GeneralSecurityException {
         if (key instanceof RSAKey own && certificate.getPublicKey() instanceof RSAKey shown) {

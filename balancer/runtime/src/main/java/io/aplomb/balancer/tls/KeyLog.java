@@ -6,13 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Hands the secrets that BoringSSL reports to the connections they are of ({@code
- * tune.ssl.keylog}).
- */
+/** Routes the secrets that BoringSSL reports to their connections ({@code tune.ssl.keylog}). */
 final class KeyLog implements KeyLogCallback {
 
-    /** By the address of their engine, until their handshake ends. */
+    /** Connections with a handshake in progress, by native engine address. */
     private final Map<Long, TlsSessionFacts> handshakes = new ConcurrentHashMap<>();
 
     void follow(long engine, SslHandler handler, TlsSessionFacts facts) {
@@ -20,7 +17,7 @@ final class KeyLog implements KeyLogCallback {
         handler.handshakeFuture().addListener(_ -> handshakes.remove(engine, facts));
     }
 
-    /** A line is a label, the client's random and the secret. */
+    /** Handles a key log line, which consists of a label, the client random and the secret. */
     @Override
     public void handle(long engine, byte[] line) {
         TlsSessionFacts facts = handshakes.get(engine);

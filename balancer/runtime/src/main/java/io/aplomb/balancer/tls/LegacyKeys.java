@@ -4,9 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 
-/**
- * Wraps the key forms of older OpenSSL releases into PKCS#8 (RFC 5208), the only one the JDK reads.
- */
+/** Converts the key formats of older OpenSSL releases to PKCS#8 (RFC 5208), the only format that the JDK reads. */
 final class LegacyKeys {
 
     private static final int SEQUENCE = 0x30;
@@ -40,16 +38,12 @@ final class LegacyKeys {
 
     private LegacyKeys() {}
 
-    /** From {@code RSA PRIVATE KEY} (RFC 8017, appendix A.1.2). */
+    /** Converts an {@code RSA PRIVATE KEY} (RFC 8017, appendix A.1.2). */
     static byte[] fromPkcs1(byte[] der) {
         return element(SEQUENCE, concat(VERSION_0, RSA_ALGORITHM, element(OCTET_STRING, der)));
     }
 
-    /**
-     * From {@code EC PRIVATE KEY} (RFC 5915), which names its curve in element [0].
-     *
-     * @throws GeneralSecurityException when it does not
-     */
+    /** Converts an {@code EC PRIVATE KEY} (RFC 5915), which names its curve in element [0]. @throws GeneralSecurityException if the curve is missing */
     static byte[] fromSec1(byte[] der) throws GeneralSecurityException {
         byte[] algorithm = element(SEQUENCE, concat(EC_KEY_OID, curveOf(der)));
         return element(SEQUENCE, concat(VERSION_0, algorithm, element(OCTET_STRING, der)));
@@ -90,7 +84,7 @@ final class LegacyKeys {
 
     private static int lengthOctet(byte[] der, int at) throws GeneralSecurityException {
         if (at + 1 >= der.length) {
-            throw new GeneralSecurityException("the private key is cut short");
+            throw new GeneralSecurityException("the private key is truncated");
         }
         return der[at + 1] & 0xFF;
     }

@@ -13,12 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What stands in brackets on a line of a {@code crt-list} and overrides the {@code bind} line
- * (manual 5.1).
- *
- * @param values by keyword, empty for a flag
- */
+/** The bracketed options of a {@code crt-list} line, which override the {@code bind} line (manual 5.1). @param values the values by keyword; an empty string for a flag */
 record LineOptions(Map<String, String> values) {
 
     static final LineOptions NONE = new LineOptions(Map.of());
@@ -46,9 +41,7 @@ record LineOptions(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    /**
-     * @throws IllegalArgumentException for an unknown keyword or value
-     */
+    /** Parses the options. @throws IllegalArgumentException if a keyword or value is unknown */
     static LineOptions parse(String text, CertificateSearch search) {
         Map<String, String> values = new HashMap<>();
         Iterator<String> words =
@@ -96,7 +89,7 @@ record LineOptions(Map<String, String> values) {
         return word;
     }
 
-    /** The settings for this line's certificate. */
+    /** Returns the bind line's settings with these options applied. */
     TlsServer over(TlsServer bind) {
         return values.isEmpty() ? bind : bind.with(over(bind.clients()), over(bind.negotiation()));
     }
@@ -132,7 +125,7 @@ record LineOptions(Map<String, String> values) {
         return values.getOrDefault(keyword, inherited);
     }
 
-    /** In brackets after a space; empty when there are none. */
+    /** Formats the options in brackets after a space; empty if there are none. */
     String text() {
         return values.isEmpty()
                 ? ""

@@ -37,13 +37,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The TLS contexts of one configuration. Its files are read when it is made; {@link #change} puts
- * others in their place. Any thread.
- */
+/** The TLS contexts of one configuration. Its files are read on creation and can be replaced through {@link #change}. Thread-safe. */
 public final class LoadedTlsContexts implements TlsContexts {
 
-    /** RFC 6066 section 3: no address, no port. */
+    /** Valid SNI names, which exclude addresses and ports (RFC 6066 section 3). */
     private static final Pattern HOST_NAME =
             Pattern.compile("(?![0-9.]+$)[^\\s:\\P{ASCII}\\p{Cntrl}]{1,255}");
 
@@ -51,13 +48,13 @@ public final class LoadedTlsContexts implements TlsContexts {
     private final Map<TlsClient, HeldContext> ofServers = new ConcurrentHashMap<>();
     private final Map<TlsClient, CheckTls> ofChecks = new ConcurrentHashMap<>();
 
-    /** The settings of each server and peer: as often as there are such. */
+    /** The TLS settings in use, with one element per server or peer. */
     private final Queue<TlsClient> users = new ConcurrentLinkedQueue<>();
 
-    /** Of servers that were given TLS by a command. */
+    /** Settings of servers for which a runtime command enabled TLS. */
     private final Set<TlsClient> standby = ConcurrentHashMap.newKeySet();
 
-    /** Those whose authorities or revocations have changed since they were loaded. */
+    /** Settings whose CA or CRL files have changed since loading. */
     private final Set<TlsClient> trustChanged = ConcurrentHashMap.newKeySet();
 
     private final List<Bind> binds;
@@ -75,19 +72,13 @@ public final class LoadedTlsContexts implements TlsContexts {
         this.stamps = Map.copyOf(read.stamps());
     }
 
-    /** A change of files that may turn out to be impossible. */
+    /** A modification of the files that may fail. */
     interface Change {
-        /**
-         * @throws GeneralSecurityException when it cannot be; all stays as it is then
-         */
+        /** Returns the modified files. @throws GeneralSecurityException if the change is invalid; nothing is modified then */
         TlsFiles of(TlsFiles now) throws IOException, GeneralSecurityException;
     }
 
-    /**
-     * Reads every certificate the configuration names.
-     *
-     * @throws TlsLoadException for the first that cannot be used
-     */
+    /** Loads all certificates that the configuration names. @throws TlsLoadException for the first unusable one */
     public static LoadedTlsContexts load(ProxyConfig config) throws TlsLoadException {
         List<Bind> binds = new ArrayList<>();
         List<Other> others = new ArrayList<>();
@@ -100,7 +91,7 @@ public final class LoadedTlsContexts implements TlsContexts {
                 config.global().tls().tuning());
     }
 
-    /** For a {@link FileSurvey}: reads the same files, and makes nothing of them. */
+    /** Reads the same files as {@code load} without building contexts, for a {@link FileSurvey}. */
     public static void survey(ProxyConfig config) {
         List<Bind> binds = new ArrayList<>();
         List<Other> others = new ArrayList<>();
@@ -108,7 +99,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         try {
             var _ = read(config.acmeCertificates(), binds, others, config.global().tls().search());
         } catch (TlsLoadException _) {
-            // The proxy gets as far, and tells why.
+            // The proxy will fail at the same point and report the error.
         }
     }
 
@@ -142,7 +133,7 @@ public final class LoadedTlsContexts implements TlsContexts {
                 TlsTuning.DEFAULT);
     }
 
-    /** Who is spoken to, and the line that says how. */
+    /** An outgoing connection's TLS settings and the configuration line that defines them. */
     private record Other(@Nullable TlsClient tls, SourcePosition position) {
         static Other of(Server server) {
             return new Other(server.anyTls(), server.position());
@@ -187,7 +178,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         return contexts;
     }
 
-    /** What is done with the settings of a line. */
+    /** An operation on the TLS settings of one line. */
     private interface Step<T> {
         void take(T settings) throws IOException, GeneralSecurityException;
     }
@@ -237,11 +228,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
     }
 
-    /**
-     * Makes ready for a server that came at run time; files that are in memory are not read again.
-     *
-     * @throws TlsLoadException when a file cannot be used
-     */
+    /** Prepares the context for a dynamically added server. Files already in memory are not read again. @throws TlsLoadException if a file is unusable */
     public synchronized void prepare(@Nullable TlsClient settings, SourcePosition position)
             throws TlsLoadException {
         Other other = new Other(settings, position);
@@ -251,14 +238,14 @@ public final class LoadedTlsContexts implements TlsContexts {
         attempt(other, this::add);
     }
 
-    /** The files of these settings are in use by one more server. */
+    /** Records that another server uses the files of these settings. */
     public void serverAdded(@Nullable TlsClient settings) {
         if (settings != null) {
             users.add(settings);
         }
     }
 
-    /** They are in use until the next reload, however often this is said. */
+    /** Marks the settings' files as in use until the next reload. Idempotent. */
     public void keepInUse(TlsClient settings) {
         standby.add(settings);
     }
@@ -268,12 +255,12 @@ public final class LoadedTlsContexts implements TlsContexts {
         users.remove(settings);
     }
 
-    /** The files in force. */
+    /** Returns the active files. */
     TlsFiles files() {
         return files;
     }
 
-    /** Listeners that name the same file share its keys. Null where no session is to be resumed. */
+    /** Returns a listener's ticket keys, or null if resumption is disabled. Listeners that name the same file share its keys. */
     private @Nullable TicketKeys ticketKeys(TlsServer settings)
             throws IOException, GeneralSecurityException {
         String name = settings.ticketKeys();
@@ -292,37 +279,32 @@ public final class LoadedTlsContexts implements TlsContexts {
         return ticketKeyFiles.getLast();
     }
 
-    /** In the order of their ids. */
+    /** Returns the ticket key files in id order. */
     List<TicketKeyFile> ticketKeyFiles() {
         return ticketKeyFiles;
     }
 
-    /** What all listeners answer to an ACME authority. */
+    /** Returns the ACME challenges that all listeners serve. */
     public AlpnChallenges challenges() {
         return challenges;
     }
 
-    /** The files as they were on disk when they were read. */
+    /** Returns the stamps that the files had when they were read. */
     Map<String, List<FileStamp>> stamps() {
         return stamps;
     }
 
-    /** The lines whose listeners speak TLS. */
+    /** Returns the bind lines of the configuration. */
     List<Bind> binds() {
         return binds;
     }
 
-    /** How servers are spoken to. */
+    /** Returns the TLS settings in use for outgoing connections. */
     List<TlsClient> servers() {
         return Stream.concat(users.stream(), standby.stream()).toList();
     }
 
-    /**
-     * Changes files, wholly or not at all. Handshakes that begin afterwards see them; connections
-     * that are there go on.
-     *
-     * @throws GeneralSecurityException when no listener or server could live with them
-     */
+    /** Changes files atomically. New handshakes use them; existing connections are unaffected. @throws GeneralSecurityException if a listener or server cannot use them */
     synchronized void change(Change change) throws IOException, GeneralSecurityException {
         TlsFiles next = change.of(files);
         Map<TlsServer, Sites> newBinds = new HashMap<>();
@@ -350,23 +332,17 @@ public final class LoadedTlsContexts implements TlsContexts {
         ofChecks.putAll(newChecks);
     }
 
-    /**
-     * Puts a renewed certificate in the place of the former, in its file too, which only its owner
-     * may read. Handshakes that begin afterwards see it.
-     *
-     * @param pem certificate, chain and key
-     * @throws GeneralSecurityException when they do not belong together; all stays as it is then
-     */
+    /** Installs a renewed certificate and writes it to its file with owner-only permissions. New handshakes use it. @param pem the certificate, chain and key @throws GeneralSecurityException if the key does not match; nothing is changed then */
     public void renew(String file, String pem) throws IOException, GeneralSecurityException {
         PemBundle renewed = PemBundle.parse(pem).checked(file);
         SecretFile.write(Path.of(file), pem);
         change(now -> now.withCertificate(file, renewed));
     }
 
-    /** From when until when a certificate is valid. */
+    /** The validity period of a certificate. */
     public record Validity(Instant from, Instant until) {}
 
-    /** Of a certificate in use; null when it is a temporary one, or none. */
+    /** Returns the validity of a loaded certificate, or null if it is absent or a temporary placeholder. */
     public @Nullable Validity validity(String file) {
         PemBundle bundle = files.certificates().get(file);
         if (bundle == null
@@ -378,7 +354,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         return new Validity(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
     }
 
-    /** Whether the certificate of a file is for all these names. */
+    /** Returns whether the file's certificate covers all the given names. */
     public boolean covers(String file, List<String> names) {
         PemBundle bundle = files.certificates().get(file);
         return bundle != null
@@ -390,7 +366,7 @@ public final class LoadedTlsContexts implements TlsContexts {
                                                 bundle.certificates().getFirst(), name));
     }
 
-    /** As {@link #change}, and returns why it could not be done, null when it is. */
+    /** Applies a change like {@link #change}. Returns the error message, or null on success. */
     @Nullable String attempt(Change change) {
         try {
             change(change);
@@ -433,7 +409,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         HeldContext context = Check.present(ofServers.get(settings), "TLS context of a server");
         String sent =
                 serverName != null && HOST_NAME.matcher(serverName).matches() ? serverName : null;
-        // A name that cannot be sent is still expected, unless 'verifyhost' names another.
+        // A name that cannot be sent as SNI is still verified, unless 'verifyhost' is set.
         String expected = settings.verifyHost() == null ? serverName : sent;
         SslHandler handler =
                 context.newHandler(
@@ -449,14 +425,14 @@ public final class LoadedTlsContexts implements TlsContexts {
         return handler;
     }
 
-    /** What checks of a server speak TLS with, if they do. */
+    /** Returns the TLS settings for a server's checks. */
     public CheckTls checking(Server server) {
         TlsClient settings = server.anyTls();
         CheckTls own = settings == null ? null : ofChecks.get(settings);
         return own == null ? unverified() : own;
     }
 
-    /** The same for others that block on a thread; null once a file of theirs was deleted. */
+    /** Returns the TLS settings for other blocking clients, or null if one of their files was deleted. */
     public @Nullable CheckTls blocking(TlsClient settings) {
         return ofChecks.get(settings);
     }

@@ -7,16 +7,12 @@ import java.lang.invoke.MethodHandles;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
-/**
- * Settings of BoringSSL that tcnative has and Netty's builder lacks; for a context not yet in use.
- */
+/** BoringSSL settings that tcnative supports but Netty's builder does not. They must be applied before the context is used. */
 final class NativeContext {
 
     private NativeContext() {}
 
-    /**
-     * Takes OpenSSL's notation whole ({@code ECDHE+AESGCM:!SHA1}); false when it leaves no cipher.
-     */
+    /** Applies an OpenSSL cipher string such as {@code ECDHE+AESGCM:!SHA1}. Returns false if it matches no cipher. */
     static boolean useCiphers(ReferenceCountedOpenSslContext context, String ciphers) {
         long address = address(context);
         try {
@@ -27,7 +23,7 @@ final class NativeContext {
         }
     }
 
-    /** The ciphers that OpenSSL's notation stands for. */
+    /** Expands an OpenSSL cipher string to cipher names. */
     static List<String> cipherNames(String ciphers) throws GeneralSecurityException {
         long context = 0;
         try {
@@ -49,7 +45,7 @@ final class NativeContext {
         }
     }
 
-    /** Netty's builder has one list for both NPN and ALPN. */
+    /** Sets the NPN protocols, since Netty's builder has a single list for NPN and ALPN. */
     static void offerByNpn(ReferenceCountedOpenSslContext context, List<String> protocols) {
         SSLContext.setNpnProtos(
                 address(context),
@@ -73,7 +69,7 @@ final class NativeContext {
         SSLContext.setKeyLogCallback(address(context), log);
     }
 
-    /** The field is protected, in a class that cannot be extended from outside its package. */
+    /** Reads the native address reflectively; the field is protected and its class cannot be extended from outside. */
     private static long address(ReferenceCountedOpenSslContext context) {
         Class<?> type = ReferenceCountedOpenSslContext.class;
         try {
@@ -82,7 +78,7 @@ final class NativeContext {
                             .findVarHandle(type, "ctx", long.class)
                             .get(context);
         } catch (ReflectiveOperationException changed) {
-            throw new LinkageError("this version of Netty keeps its context elsewhere", changed);
+            throw new LinkageError("unsupported Netty version: native context field not found", changed);
         }
     }
 }

@@ -11,10 +11,7 @@ import java.util.function.Supplier;
 import org.bouncycastle.cert.ocsp.CertificateID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code show|set ssl ocsp-response} (management manual 9.3), with HAProxy 2.6's answers. Any
- * thread.
- */
+/** The runtime API commands {@code show|set ssl ocsp-response}, with the responses of HAProxy 2.6 (management guide 9.3). Thread-safe. */
 public final class OcspCommands {
 
     private final Supplier<LoadedTlsContexts> running;
@@ -23,7 +20,7 @@ public final class OcspCommands {
         this.running = running;
     }
 
-    /** {@code show ssl ocsp-response [ID]}. */
+    /** Runs {@code show ssl ocsp-response [ID]}. */
     public String show(List<String> rest) {
         SortedMap<String, String> listed = new TreeMap<>();
         for (PemBundle bundle : running.get().files().certificates().values()) {
@@ -53,7 +50,7 @@ public final class OcspCommands {
         }
     }
 
-    /** {@code set ssl ocsp-response BASE64}, or with a payload. */
+    /** Runs {@code set ssl ocsp-response}, with the base64 data as an argument or a payload. */
     public String set(List<String> rest, @Nullable String payload) {
         String base64 = payload == null ? String.join("", rest) : payload.replaceAll("\\s", "");
         if (base64.isEmpty()) {

@@ -22,20 +22,13 @@ import org.bouncycastle.cert.ocsp.SingleResp;
 import org.bouncycastle.cert.ocsp.UnknownStatus;
 import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 
-/**
- * An authority's word on one certificate (RFC 6960 section 4.2). Its signature is for clients to
- * verify.
- *
- * @param nextUpdate from when on it is no longer stapled
- */
+/** OCSP response for one certificate (RFC 6960 section 4.2). Its signature is left for clients to verify. @param nextUpdate the time from which it is no longer stapled */
 record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
 
-    /** By how much the responder's clock may differ; HAProxy's allowance. */
+    /** Allowed clock skew of the responder, as in HAProxy. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
-    /**
-     * @throws GeneralSecurityException in HAProxy's words, when it is of no use
-     */
+    /** Parses and validates a response. @throws GeneralSecurityException with HAProxy's message if it is unusable */
     static OcspResponse parse(byte[] der, Instant now) throws GeneralSecurityException {
         SingleResp[] all = basic(der).getResponses();
         require(
@@ -76,7 +69,7 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
         }
     }
 
-    /** What {@code openssl ocsp -text} prints, without the responder's certificates. */
+    /** Returns the output of {@code openssl ocsp -text}, without the responder's certificates. */
     String text() throws GeneralSecurityException {
         BasicOCSPResp basic = basic(der.toArray());
         SingleResp single = basic.getResponses()[0];

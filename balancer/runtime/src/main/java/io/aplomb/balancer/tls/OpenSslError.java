@@ -7,10 +7,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reasons of failed handshakes as OpenSSL 3 numbers them, for {@code ssl_fc_err} and {@code
- * ssl_bc_err}. BoringSSL has other numbers but the same names, by which they are recognised.
- */
+/** Handshake failure reasons with their OpenSSL 3 codes, for {@code ssl_fc_err} and {@code ssl_bc_err}. BoringSSL uses different codes but the same names, so errors are matched by name. */
 enum OpenSslError {
     CERTIFICATE_VERIFY_FAILED(134),
     HTTPS_PROXY_REQUEST(155),
@@ -38,7 +35,7 @@ enum OpenSslError {
     TLSV1_ALERT_INTERNAL_ERROR(1080),
     TLSV1_UNRECOGNIZED_NAME(1112),
     TLSV13_ALERT_CERTIFICATE_REQUIRED(1116),
-    /** Any other. */
+    /** Any other error. */
     SSL_HANDSHAKE_FAILURE(229);
 
     private static final long SSL_LIBRARY = 0x0A00_0000;
@@ -49,7 +46,7 @@ enum OpenSslError {
         this.reason = reason;
     }
 
-    /** Empty when the engine found nothing wrong, as when the peer just left. */
+    /** Classifies a failure. Returns empty if it is not a TLS error, as when the peer simply disconnects. */
     static Optional<OpenSslError> of(@Nullable Throwable failed) {
         Optional<RejectedCertificate> rejected = RejectedCertificate.behind(failed);
         if (rejected.isPresent()) {
@@ -77,12 +74,12 @@ enum OpenSslError {
                 .orElse(SSL_HANDSHAKE_FAILURE);
     }
 
-    /** The engines differ in what they put before the name of an alert; the JDK's puts nothing. */
+    /** Strips the alert name prefix, which differs between engines; the JDK uses none. */
     private static String bare(String name) {
         return name.replaceFirst("^(SSLV3|TLSV13?)_(ALERT_)?", "");
     }
 
-    /** Whether it is an alert about our certificate (RFC 8446 section 6.2). */
+    /** Returns whether this is an alert that rejects the local certificate (RFC 8446 section 6.2). */
     boolean refusesCertificate() {
         return this == TLSV1_ALERT_UNKNOWN_CA || name().matches(".*_ALERT_.*CERTIFICATE.*");
     }

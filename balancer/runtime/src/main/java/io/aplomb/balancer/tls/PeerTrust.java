@@ -21,7 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Decides in a handshake whether the certificate of a client or a server will do. Any thread. */
+/** Trust manager that verifies client and server certificates during the handshake. Thread-safe. */
 final class PeerTrust extends X509ExtendedTrustManager {
 
     private final Trust trust;
@@ -29,7 +29,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final @Nullable String verifyHost;
     private final int maxDepth;
 
-    /** On which a client's key may lie before TLS 1.3; empty for any. */
+    /** Curves allowed for a client's key before TLS 1.3; empty for any. */
     private final List<String> curves;
 
     private PeerTrust(
@@ -61,15 +61,12 @@ final class PeerTrust extends X509ExtendedTrustManager {
                 : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
     }
 
-    /**
-     * What an engine is given as its peer's host. It keeps sessions under it, so one is resumed
-     * only with the server and the name it was verified for. With the slash it is not sent as SNI.
-     */
+    /** Returns the peer host to pass to an engine, which caches sessions under it. A session is thus resumed only for the server and name for which it was verified. The slash keeps it from being sent as SNI. */
     static String sessionKey(String server, @Nullable String serverName) {
         return "/" + server + "\n" + Objects.requireNonNullElse(serverName, "");
     }
 
-    /** Whether a client that was let in may have had errors. */
+    /** Returns whether an accepted client may have had ignored verification errors. */
     boolean isLenient() {
         return !clients.ignoredAbove().isEmpty() || !clients.ignoredAtLeaf().isEmpty();
     }
@@ -80,7 +77,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
 
     private Verification verify(List<X509Certificate> sent, ChainVerifier.Purpose purpose) {
         Verification found = ChainVerifier.verify(sent, trust, purpose, Instant.now());
-        // As in OpenSSL, neither the peer's own certificate nor the root counts.
+        // As in OpenSSL, the depth excludes the leaf and the root.
         if (found.path().size() - 2 <= maxDepth) {
             return found;
         }
@@ -113,7 +110,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /** OpenSSL holds certificates to {@code curves}, BoringSSL only the key exchange. */
+    /** OpenSSL applies {@code curves} to certificates too; BoringSSL applies it only to the key exchange. */
     private boolean isOnForeignCurve(X509Certificate certificate) {
         return !curves.isEmpty()
                 && certificate.getPublicKey() instanceof ECKey key
@@ -159,9 +156,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         checkServer(chain, "", null);
     }
 
-    /**
-     * Manual 5.2 "verify": the name that was asked for counts, else {@code verifyhost}, else none.
-     */
+    /** Verifies the chain and the name: the SNI name, or else {@code verifyhost}, or else none (manual 5.2, "verify"). */
     private void checkServer(X509Certificate[] chain, String serverName, @Nullable SSLEngine engine)
             throws CertificateException {
         Verification found = verify(List.of(chain), ChainVerifier.Purpose.SERVER);

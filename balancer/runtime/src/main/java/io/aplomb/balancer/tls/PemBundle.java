@@ -17,12 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a PEM file holds (RFC 7468), in any order: certificates, one private key (PKCS#8, or the
- * older PKCS#1 and SEC 1 forms), revocation lists. Other blocks (DH parameters) are passed over.
- *
- * @param stapling from the files beside it
- */
+/** Contents of a PEM file (RFC 7468), in any order: certificates, one private key (PKCS#8, or the older PKCS#1 and SEC 1 formats) and revocation lists. Other blocks, such as DH parameters, are ignored. @param stapling the OCSP data from the auxiliary files */
 record PemBundle(
         List<X509Certificate> certificates,
         @Nullable PrivateKey key,
@@ -47,11 +42,7 @@ record PemBundle(
         this(certificates, key, revocations, Stapling.NONE);
     }
 
-    /**
-     * Reads a file's text.
-     *
-     * @throws GeneralSecurityException when a block is damaged or of an unknown algorithm
-     */
+    /** Parses PEM text. @throws GeneralSecurityException if a block is malformed or uses an unknown algorithm */
     static PemBundle parse(String text) throws GeneralSecurityException {
         List<X509Certificate> certificates = new ArrayList<>();
         List<X509CRL> revocations = new ArrayList<>();
@@ -71,14 +62,14 @@ record PemBundle(
                                 "the private key is protected by a passphrase; remove it with"
                                         + " openssl pkey");
                 default -> {
-                    // Parameters and the like: nothing we use.
+                    // Ignore parameters and other unused blocks.
                 }
             }
         }
         return new PemBundle(certificates, key, revocations);
     }
 
-    /** This bundle with the key of another file ({@code site.crt} beside {@code site.crt.key}). */
+    /** Returns a copy with the key from another file, such as {@code site.crt.key} for {@code site.crt}. */
     PemBundle withKeyOf(PemBundle other) {
         return new PemBundle(certificates, other.key, revocations, stapling);
     }
@@ -91,12 +82,7 @@ record PemBundle(
         return new PemBundle(chain, key, revocations, stapling);
     }
 
-    /**
-     * This bundle, a certificate with its key.
-     *
-     * @param file that it is from, for the message
-     * @throws GeneralSecurityException when the key is another one's
-     */
+    /** Verifies that the key matches the certificate and returns this bundle. @param file the file name for the error message @throws GeneralSecurityException if the key is missing or does not match */
     PemBundle checked(String file) throws GeneralSecurityException {
         if (key == null || !KeyFit.fits(key, certificates.getFirst())) {
             throw new GeneralSecurityException(

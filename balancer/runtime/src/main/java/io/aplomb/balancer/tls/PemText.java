@@ -7,14 +7,14 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 
-/** Certificates and keys as text (RFC 7468). */
+/** PEM encoder for certificates and keys (RFC 7468). */
 public final class PemText {
 
     private static final int LINE_CHARS = 64;
 
     private PemText() {}
 
-    /** A file for {@code crt}: the certificate, those above it, and its key. */
+    /** Returns the contents of a {@code crt} file: the certificate, its chain and its key. */
     public static String of(List<X509Certificate> chain, PrivateKey key)
             throws CertificateEncodingException {
         StringBuilder out = new StringBuilder();
@@ -24,7 +24,7 @@ public final class PemText {
         return out.append(of(key)).toString();
     }
 
-    /** A key in PKCS#8. */
+    /** Encodes a key as PKCS#8. */
     public static String of(PrivateKey key) {
         return block("PRIVATE KEY", key.getEncoded());
     }

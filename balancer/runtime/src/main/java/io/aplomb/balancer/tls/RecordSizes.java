@@ -9,16 +9,12 @@ import io.netty.channel.ChannelPromise;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/**
- * Manual 3.2 "tune.ssl.maxrecord": a transfer begins with small records, which a client can
- * decipher from its first packets, and goes on with large ones, which cost less. One for each
- * connection.
- */
+/** Dynamic TLS record sizing (manual 3.2, "tune.ssl.maxrecord"). A transfer starts with small records, which the client can decrypt from the first packets, and continues with more efficient large ones. One instance per connection. */
 final class RecordSizes extends ChannelOutboundHandlerAdapter {
     /** RFC 8446 section 5.1. */
     private static final int FULL_RECORD_BYTES = 16_384;
 
-    /** By then the congestion window holds whole records. */
+    /** After this many bytes, the congestion window holds full records. */
     private static final int BEGINNING_BYTES = 3 * FULL_RECORD_BYTES;
 
     private final int smallBytes;
@@ -29,10 +25,7 @@ final class RecordSizes extends ChannelOutboundHandlerAdapter {
     private long unflushedBytes;
     private long sentAtNs;
 
-    /**
-     * @param maxBytes {@code tune.ssl.hard-maxrecord}, 0 for none
-     * @param limit sets the size of the next records
-     */
+    /** Creates the handler. @param maxBytes {@code tune.ssl.hard-maxrecord}, or 0 for none @param limit sets the size of subsequent records */
     RecordSizes(TlsTuning.SmallRecords small, int maxBytes, IntConsumer limit) {
         this.largeBytes = maxBytes > 0 ? maxBytes : FULL_RECORD_BYTES;
         this.smallBytes = Math.min(small.sizeBytes(), largeBytes);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a handshake, and carries what the log may ask about it when the engine is gone. */
+/** Aborts a handshake and carries the details that logging needs after the engine is released. */
 final class RejectedCertificate extends CertificateException {
 
     private static final long serialVersionUID = 1L;
@@ -16,9 +16,7 @@ final class RejectedCertificate extends CertificateException {
     private final transient Verification verification;
     private final @Nullable String cipher;
 
-    /**
-     * @param verification up to the fault that decided, if one did
-     */
+    /** Creates the exception. @param verification the result up to the deciding error, if any */
     RejectedCertificate(
             String message,
             TlsFailure failure,
@@ -42,23 +40,23 @@ final class RejectedCertificate extends CertificateException {
 
     static RejectedCertificate wrongCurve(Verification verification) {
         return new RejectedCertificate(
-                "the key is on none of the curves",
+                "the key's curve is not allowed",
                 TlsFailure.HANDSHAKE,
                 OpenSslError.WRONG_CURVE,
                 verification,
                 null);
     }
 
-    /** In the form from which BoringSSL learns which alert to send. */
+    /** Wraps this exception in the form from which BoringSSL derives the alert to send. */
     CertificateException withAlert() {
         VerifyError error = verification.faults().getLast().error();
-        // The one error that BoringSSL has another number for.
+        // The only error for which BoringSSL has a different code.
         VerifyError told =
                 error == VerifyError.INVALID_CA ? VerifyError.UNABLE_TO_GET_ISSUER_CERT : error;
         return new OpenSslCertificateException(getMessage(), this, told.code());
     }
 
-    /** The one among the causes of a failure. */
+    /** Finds an exception of this type in a failure's cause chain. */
     static Optional<RejectedCertificate> behind(@Nullable Throwable failed) {
         return TlsFailure.causes(failed)
                 .filter(RejectedCertificate.class::isInstance)

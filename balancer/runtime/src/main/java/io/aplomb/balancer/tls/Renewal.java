@@ -9,37 +9,29 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One reading of files by a process that has given root up: a reload, or a look of the watch. At
- * the first file of which {@link StartupFiles} has no copy that is known to be good, root is asked,
- * once, for all that the configuration names. For one thread.
- */
+/** One pass of file reads by a process that has dropped root, during a reload or a poll for changes. At the first file for which {@link StartupFiles} has no copy known to be current, it asks the privileged process, once, for all files of the configuration. Not thread-safe. */
 public final class Renewal {
 
     static final ScopedValue<Renewal> CURRENT = ScopedValue.newInstance();
 
-    /** Static, as privileges are those of the whole process. */
+    /** Static, because privileges apply to the whole process. */
     private static volatile @Nullable Source source;
 
     private final Set<String> remarks = new LinkedHashSet<>();
     private @Nullable Map<Path, Handout.Entry> handed;
 
-    /** Who has stayed root. */
+    /** The privileged process that supplies the files. */
     public interface Source {
-        /**
-         * Waits for it.
-         *
-         * @throws IOException with a whole sentence for the administrator
-         */
+        /** Requests the files and blocks until they arrive. @throws IOException with a complete sentence for the operator */
         Handout files() throws IOException;
     }
 
-    /** From now on there is somebody to ask. */
+    /** Sets the privileged source for all later reads. */
     public static void from(Source root) {
         source = root;
     }
 
-    /** Reads on this thread, which may have to wait for root. */
+    /** Runs the reads on this thread, which may block on the privileged process. */
     public <T> T call(Supplier<T> reading) {
         return ScopedValue.where(CURRENT, this).call(reading::get);
     }
@@ -48,19 +40,19 @@ public final class Renewal {
         ScopedValue.where(CURRENT, this).run(reading);
     }
 
-    /** Why files that were needed have not come. */
+    /** Returns the reasons why required files were not supplied. */
     public List<String> remarks() {
         return List.copyOf(remarks);
     }
 
-    /** What was read is in force: copies that only the former configuration needed can go. */
+    /** Discards the copies that only the previous configuration needed. Called once the new one is active. */
     public void settle() {
         if (handed != null && !handed.isEmpty()) {
             StartupFiles.forgetHandedExcept(handed.keySet());
         }
     }
 
-    /** Has the copy of a path brought up to date, if that can be. */
+    /** Refreshes the copy of a path from the privileged process, if possible. */
     void ask(Path path) {
         Source root = source;
         if (root == null) {
@@ -80,7 +72,7 @@ public final class Renewal {
         }
     }
 
-    /** Whether root has just seen what is there. */
+    /** Returns whether the privileged process has just confirmed the path's state. */
     boolean vouchesFor(Path path) {
         Handout.Entry entry = handed == null ? null : handed.get(path);
         return entry != null && !(entry instanceof Handout.Withheld);

@@ -10,16 +10,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Keys that the process makes itself and drops when they are as old as a session may be. That also
- * ends sessions of TLS 1.3, whose lifetime cannot be set in the engine.
- */
+/** Ticket keys that the process generates and discards after the session lifetime. This also expires TLS 1.3 sessions, whose lifetime the engine cannot configure. */
 final class RotatingTicketKeys implements TicketKeys {
 
-    /** So a ticket is good for at least three quarters of the lifetime. */
+    /** Keeps a ticket valid for at least three quarters of the lifetime. */
     private static final int KEYS_PER_LIFETIME = 4;
 
-    /** By lifetime. They belong to the process, so that tickets outlive a reload. */
+    /** Instances by lifetime. They are process-wide so that tickets survive a reload. */
     private static final Map<Duration, RotatingTicketKeys> OF_PROCESS = new ConcurrentHashMap<>();
 
     private final SecureRandom random = new SecureRandom();

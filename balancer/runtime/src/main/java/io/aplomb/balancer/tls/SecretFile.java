@@ -11,16 +11,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Writes files that hold keys. */
+/** Writer for files that contain private keys. */
 public final class SecretFile {
 
     private SecretFile() {}
 
-    /**
-     * Puts the text in the place of what the file had: whoever reads it, and whatever happens on
-     * the way, finds the one or the other, whole. Only its owner may read it (mode 600). A symbolic
-     * link stays, and the file it leads to is replaced.
-     */
+    /** Atomically replaces the file's contents, readable only by the owner (mode 600). If the file is a symbolic link, its target is replaced. */
     public static void write(Path file, String text) throws IOException {
         Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path folder = real.getParent();

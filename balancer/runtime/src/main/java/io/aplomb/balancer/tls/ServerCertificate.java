@@ -8,20 +8,15 @@ import java.security.cert.Certificate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** A certificate as HAProxy's {@code crt} takes it, for other servers of this program. */
+/** Loads a certificate in HAProxy's {@code crt} format for Aplomb's other servers. */
 public final class ServerCertificate {
 
     private ServerCertificate() {}
 
-    /**
-     * What a server needs that shows it.
-     *
-     * @param file in PEM: the certificate, its chain, and the key, which may be in {@code FILE.key}
-     * @throws GeneralSecurityException for what is no certificate with its key
-     */
+    /** Creates a server TLS context that presents the certificate. @param file PEM with the certificate, its chain and the key, which may instead be in {@code FILE.key} @throws GeneralSecurityException if the certificate or the key is missing or invalid */
     public static SSLContext context(Path file) throws IOException, GeneralSecurityException {
         PemBundle bundle = CertificateFiles.withKey(file);
-        char[] none = new char[0]; // the store never leaves the memory
+        char[] none = new char[0]; // The key store exists only in memory.
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, none);
         store.setKeyEntry(

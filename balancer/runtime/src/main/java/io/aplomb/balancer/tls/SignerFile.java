@@ -19,7 +19,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 
-/** Reads {@code ca-sign-file}, the one file whose key may be protected by a passphrase. */
+/** Reader for {@code ca-sign-file}, the only file whose key may be protected by a passphrase. */
 final class SignerFile {
 
     private static final Pattern ENCRYPTED =

@@ -16,10 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One certificate of a listener with the settings that go with it, ready for handshakes. Any
- * thread.
- */
+/** One certificate of a listener with its settings and TLS contexts. Thread-safe. */
 final class Site {
 
     private static final Logger LOG = LoggerFactory.getLogger(Site.class);
@@ -31,14 +28,14 @@ final class Site {
     private final @Nullable OcspResponse staple;
     private final HeldContext context;
 
-    /** Serves TLS 1.3 instead, where {@code ciphersuites} forbids some. */
+    /** Serves TLS 1.3 clients instead if {@code ciphersuites} excludes some suites. */
     private final @Nullable HeldContext restricted;
 
     private final @Nullable KeyLog keyLog;
     private final @Nullable TicketKeys ticketKeys;
     private volatile List<Bytes> installedKeys = List.of();
 
-    /** All that a site is made of: an equal plan needs no new one. */
+    /** The inputs from which a site is built. A site can be reused for an equal plan. */
     record Plan(PemBundle identity, TlsServer settings, Trust trust) {
         Plan withVersionsOf(TlsServer.Negotiation other) {
             TlsServer.Negotiation own = settings.negotiation();
@@ -55,9 +52,7 @@ final class Site {
         }
     }
 
-    /**
-     * @param ticketKeys null where no tickets are given out
-     */
+    /** Builds the site. @param ticketKeys null if no tickets are issued */
     Site(Plan plan, TlsTuning tuning, @Nullable TicketKeys ticketKeys)
             throws IOException, GeneralSecurityException {
         TlsServer.Negotiation negotiation = plan.settings().negotiation();
@@ -112,7 +107,7 @@ final class Site {
         return plan.identity().key() instanceof ECKey;
     }
 
-    /** The same site with a certificate that was generated. */
+    /** Returns a site with the same settings and a generated certificate. */
     Site showing(PemBundle identity) throws IOException, GeneralSecurityException {
         return new Site(new Plan(identity, plan.settings(), plan.trust()), tuning, ticketKeys);
     }
@@ -127,9 +122,9 @@ final class Site {
                 restricted != null && modern
                         ? restricted.newHandler(allocator)
                         : context.newHandler(allocator);
-        handler.setHandshakeTimeoutMillis(0); // 'timeout client' bounds it
-        // In TLS 1.3 tickets stand in for the cache. Their key opens no recorded traffic there,
-        // as each resumption has a key exchange of its own (RFC 8446 section 4.2.9).
+        handler.setHandshakeTimeoutMillis(0); // Bounded by 'timeout client'.
+        // In TLS 1.3, tickets replace the session cache. Their key cannot decrypt recorded
+        // traffic, because each resumption has its own key exchange (RFC 8446 section 4.2.9).
         if (ticketKeys == null || (plan.settings().noTickets() && !modern)) {
             EngineFacts.withoutTickets(handler.engine());
         }

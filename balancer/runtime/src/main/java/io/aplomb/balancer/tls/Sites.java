@@ -14,11 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The sites of one {@code bind} line and the choice among them (manual 5.1 "crt", "crt-list"): by
- * exact name, then by a wildcard of one label, ECDSA first for clients that can use it. Other names
- * get a generated certificate, or the first one unless {@code strict-sni}. Any thread.
- */
+/** The sites of one {@code bind} line and the selection among them (manual 5.1, "crt" and "crt-list"). An exact name is preferred to a single-label wildcard, and ECDSA is preferred for clients that support it. Other names get a generated certificate, or the first one unless {@code strict-sni} is set. Thread-safe. */
 final class Sites {
 
     private final Map<Site.Plan, Site> byPlan = new HashMap<>();
@@ -27,12 +23,12 @@ final class Sites {
     private final boolean strict;
     private final @Nullable GeneratedCertificates generated;
 
-    /** Files have changed at run time, so that not all its clients came in on the same terms. */
+    /** Whether files changed at run time, so that connected clients were accepted under different policies. */
     private final boolean termsChanged;
 
     private record Named(Site site, List<String> filters) {}
 
-    /** What a handshake asks of a client. */
+    /** The requirements that a handshake places on a client. */
     private record Terms(
             TlsServer.ClientVerification clients, TlsServer.Negotiation negotiation, Trust trust) {
         static Terms of(Site site) {
@@ -42,9 +38,7 @@ final class Sites {
         }
     }
 
-    /**
-     * @param former of the same line before files changed: sites that stay keep their sessions
-     */
+    /** Builds the sites. @param former the same line's sites before files changed; unchanged ones keep their sessions */
     Sites(
             TlsServer settings,
             TlsFiles files,
@@ -56,7 +50,7 @@ final class Sites {
         for (CertificateList.Entry entry : files.entries(settings)) {
             add(siteOf(files.plan(settings, entry), tuning, keys, former), entry.filters());
         }
-        // The versions on a line of a list hold for its names only, as in HAProxy.
+        // As in HAProxy, the versions on a crt-list line apply only to that line's names.
         for (int i = 0; i < defaults.size() && !strict; i++) {
             Site.Plan plan = defaults.get(i).plan().withVersionsOf(settings.negotiation());
             defaults.set(i, siteOf(plan, tuning, keys, former));
@@ -100,7 +94,7 @@ final class Sites {
                 byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(named);
             }
         }
-        // The first certificate, and its twin with another type of key.
+        // The defaults are the first certificate and its counterparts with other key types.
         Site first = defaults.isEmpty() ? site : defaults.getFirst();
         if (own.equals(CertificateNames.hosts(first.certificate()))
                 && site.plan().settings().equals(first.plan().settings())) {
@@ -108,10 +102,7 @@ final class Sites {
         }
     }
 
-    /**
-     * Whether all whom the former let in have met the terms of this one. Renewed certificates do
-     * not matter.
-     */
+    /** Returns whether every client that the previous sites accepted also meets this policy. Renewed certificates do not matter. */
     boolean admitsAs(Sites former) {
         Set<Terms> terms = termsOf(byPlan.values());
         if (former.termsChanged
@@ -146,7 +137,7 @@ final class Sites {
         return all;
     }
 
-    /** Null when the handshake is to be refused. */
+    /** Selects the site for a ClientHello, or returns null to reject the handshake. */
     @Nullable Site choose(ClientHello hello) {
         String host = hello.host();
         List<Site> fitting = new ArrayList<>();

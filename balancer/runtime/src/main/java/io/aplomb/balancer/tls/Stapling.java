@@ -15,13 +15,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaDigestCalculatorProviderBuilder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a certificate has for OCSP stapling (RFC 6066 section 8).
- *
- * @param wanted whether there is a {@code FILE.ocsp}; an empty one waits for {@code set ssl
- *     ocsp-response}
- * @param issuer of {@code FILE.issuer}, for a certificate whose chain lacks it
- */
+/** OCSP stapling data of a certificate (RFC 6066 section 8). @param wanted whether {@code FILE.ocsp} exists; an empty file is filled by {@code set ssl ocsp-response} @param issuer the certificate from {@code FILE.issuer}, used if the chain lacks the issuer */
 record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable OcspResponse response) {
 
     static final Stapling NONE = new Stapling(false, null, null);
@@ -34,10 +28,7 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
         return new Stapling(wanted, other, response);
     }
 
-    /**
-     * How responses name the first certificate of a chain; null without stapling or without its
-     * issuer.
-     */
+    /** Returns the OCSP id of the chain's leaf, or null if stapling is off or the issuer is unknown. */
     @Nullable CertificateID id(List<X509Certificate> chain) {
         if (!wanted || chain.isEmpty()) {
             return null;
@@ -64,7 +55,7 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
         }
     }
 
-    /** The same as commands write it; empty when there is none. */
+    /** Returns the id in the hexadecimal form that commands use, or an empty string. */
     String key(List<X509Certificate> chain) {
         CertificateID id = id(chain);
         try {
@@ -74,9 +65,7 @@ record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable Ocsp
         }
     }
 
-    /**
-     * @throws GeneralSecurityException when the response is not known to be about this chain
-     */
+    /** Verifies that the response belongs to the chain. @throws GeneralSecurityException if it does not, or the issuer is unknown */
     void check(List<X509Certificate> chain) throws GeneralSecurityException {
         if (!wanted) {
             return;

@@ -20,20 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the files of TLS and of the configuration, and keeps those that root read at the start and
- * {@code user} may not read again. They stay open, so that what is written into them later is seen.
- * A kept file stands in only where permission is denied, and never for one that is seen to have
- * been replaced. During a {@link Renewal} root brings the copies up to date; during a {@link
- * FileSurvey} this process is that root.
- *
- * <p>Static, as privileges are those of the whole process. Any thread.
- */
+/** Reads TLS and configuration files, and caches those that root read at startup and the configured {@code user} cannot read. These files stay open, so later writes to them are seen. A cached copy is used only if permission is denied, and never if the file is known to have been replaced. During a {@link Renewal}, the privileged process refreshes the copies; during a {@link FileSurvey}, this process is the privileged one. <p>Static, because privileges apply to the whole process. Thread-safe. */
 public final class StartupFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupFiles.class);
 
-    /** Each takes a descriptor from the connections. Of the files beyond, only a copy is kept. */
+    /** Each open file uses a descriptor that connections could use. Further files are only cached. */
     private static final int MAX_OPEN_FILES = 128;
 
     private static final Map<Path, RandomAccessFile> OPEN = new ConcurrentHashMap<>();
@@ -41,7 +33,7 @@ public final class StartupFiles {
     private static final Map<Path, Copy<List<Path>>> DIRECTORIES = new ConcurrentHashMap<>();
     private static final Set<Path> UNCHECKED = ConcurrentHashMap.newKeySet();
 
-    /** Those whose copies are not from the start. */
+    /** Paths whose copies came from the privileged process after startup. */
     private static final Set<Path> HANDED = ConcurrentHashMap.newKeySet();
 
     private static volatile boolean starting = true;
@@ -54,7 +46,7 @@ public final class StartupFiles {
 
     private StartupFiles() {}
 
-    /** Before privileges are dropped: opens again what was read, and not everybody may read. */
+    /** Reopens the files read so far that are not world-readable. Must be called before dropping privileges. */
     public static void holdOpen() {
         FILES.keySet().stream()
                 .filter(file -> Files.isRegularFile(file) && !isPublic(file))
@@ -86,7 +78,7 @@ public final class StartupFiles {
 
     private static void open(Path file) {
         try {
-            // Not a channel, which an interrupt of its reader would close for good.
+            // Not a channel, which an interrupt of the reading thread would close permanently.
             OPEN.put(file, new RandomAccessFile(file.toFile(), "r"));
         } catch (IOException gone) {
             LOG.debug("only a copy of {} is kept: {}", file, gone.toString());
@@ -104,7 +96,7 @@ public final class StartupFiles {
         }
     }
 
-    /** Once privileges are dropped: forgets what can still be read, and keeps nothing further. */
+    /** Discards the copies of files that are still readable and stops caching. Called after dropping privileges. */
     public static void seal() {
         starting = false;
         OPEN.keySet().stream().filter(Files::isReadable).forEach(StartupFiles::close);
@@ -112,22 +104,20 @@ public final class StartupFiles {
         DIRECTORIES.keySet().removeIf(Files::isReadable);
     }
 
-    /**
-     * The copies used since the last call whose files are in a directory that cannot be entered.
-     */
+    /** Returns and clears the paths whose copies were used without a staleness check because their directory is inaccessible. */
     public static List<Path> takeUnchecked() {
         List<Path> taken = UNCHECKED.stream().sorted().toList();
         taken.forEach(UNCHECKED::remove);
         return taken;
     }
 
-    /** Takes what root has found in the place of what was kept. */
+    /** Replaces a cached copy with the entry from the privileged process. */
     static synchronized void adopt(Path path, Handout.Entry entry) {
         if (entry instanceof Handout.Withheld) {
             return;
         }
         close(path);
-        // The watch looks meanwhile: a copy is replaced, and never gone in between.
+        // The file watcher polls concurrently, so replace the copy without removing it first.
         if (entry instanceof Handout.File(FileStamp stamp, Bytes content)) {
             FILES.put(path, new Copy<>(stamp, content));
         } else {
@@ -149,7 +139,7 @@ public final class StartupFiles {
         HANDED.retainAll(needed);
     }
 
-    /** Asks root about what is closed to this user, unless its copy is seen to be good. */
+    /** Asks the privileged process for an unreadable path, unless its copy is known to be current. */
     private static void renew(Path path) {
         if (!Renewal.CURRENT.isBound() || Files.isReadable(path) || Files.notExists(path)) {
             return;
@@ -169,20 +159,20 @@ public final class StartupFiles {
         return file == null ? DIRECTORIES.get(key(path)) : file;
     }
 
-    /** Whether there is a copy of a file, which is not seen to be gone. */
+    /** Returns whether a file has a cached copy and is not known to have been deleted. */
     private static boolean has(Path file) {
         renew(file);
         return FILES.containsKey(key(file)) && !Files.notExists(file);
     }
 
-    /** Whether a file that the configuration names can be read, itself or its copy. */
+    /** Returns whether a configured file can be read, directly or from its cached copy. */
     public static boolean isReadable(Path file) {
         return FileSurvey.CURRENT.isBound()
                 ? FileSurvey.CURRENT.get().isReadable(file)
                 : Files.isReadable(file) || has(file);
     }
 
-    /** Whether it is a directory, or was one when it could last be seen. */
+    /** Returns whether the path is a directory, or was one when it was last accessible. */
     public static boolean isDirectory(Path path) {
         if (FileSurvey.CURRENT.isBound()) {
             return FileSurvey.CURRENT.get().isDirectory(path);
@@ -200,9 +190,7 @@ public final class StartupFiles {
                 : Files.exists(file) || has(file);
     }
 
-    /**
-     * The content of a file, never from a copy that may be out of date. Makes none at the start.
-     */
+    /** Reads a file without using a possibly stale copy. Does not cache it at startup. */
     public static byte[] current(Path file) throws IOException {
         if (FileSurvey.CURRENT.isBound()) {
             return FileSurvey.CURRENT.get().bytes(file);
@@ -218,7 +206,7 @@ public final class StartupFiles {
         }
     }
 
-    /** The content of a file. */
+    /** Reads a file, falling back to its cached copy if permission is denied. */
     public static byte[] bytes(Path file) throws IOException {
         if (FileSurvey.CURRENT.isBound()) {
             return FileSurvey.CURRENT.get().bytes(file);
@@ -230,7 +218,7 @@ public final class StartupFiles {
         return read(file, FILES, path -> Bytes.of(Files.readAllBytes(path))).toArray();
     }
 
-    /** Takes up what was written into an open file, unless its name is seen to be another's. */
+    /** Rereads a file through its open descriptor, unless its path is known to refer to another file now. */
     private static synchronized void refresh(Path file) throws IOException {
         RandomAccessFile open = OPEN.get(file);
         Copy<Bytes> copy = FILES.get(file);
@@ -251,7 +239,7 @@ public final class StartupFiles {
         return new String(bytes(file), charset);
     }
 
-    /** The regular files of a directory, in the order of their names. */
+    /** Returns the regular files of a directory in name order. */
     public static List<Path> list(Path directory) throws IOException {
         renew(directory);
         List<Path> names =
@@ -270,7 +258,7 @@ public final class StartupFiles {
         }
     }
 
-    /** What cannot be seen any more counts as unchanged. */
+    /** Returns a path's stamp. A path that has become inaccessible counts as unchanged. */
     static FileStamp stamp(Path path) {
         FileStamp now = FileStamp.of(path);
         Copy<?> copy = copyOf(path);

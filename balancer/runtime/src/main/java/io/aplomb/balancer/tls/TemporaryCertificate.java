@@ -19,14 +19,14 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** What a listener shows until an authority has given it its first certificate. */
+/** Placeholder certificate that a listener presents until ACME has issued the first real one. */
 final class TemporaryCertificate {
 
     private static final int DAYS = 30;
 
     private TemporaryCertificate() {}
 
-    /** Signed by itself, so that no client trusts it; in memory only. */
+    /** Creates a self-signed certificate, which no client trusts. It is never written to disk. */
     static PemBundle of(List<String> domains) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -58,7 +58,7 @@ final class TemporaryCertificate {
                     keys.getPrivate(),
                     List.of());
         } catch (IOException | OperatorCreationException failed) {
-            throw new GeneralSecurityException("no temporary certificate", failed);
+            throw new GeneralSecurityException("cannot create a temporary certificate", failed);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** {@code show tls-keys} and {@code set ssl tls-key} (management manual 9.3). Any thread. */
+/** The runtime API commands {@code show tls-keys} and {@code set ssl tls-key} (management guide 9.3). Thread-safe. */
 public final class TicketKeyCommands {
 
     private final Supplier<LoadedTlsContexts> running;
@@ -15,7 +15,7 @@ public final class TicketKeyCommands {
         this.running = running;
     }
 
-    /** {@code show tls-keys [#ID|FILE|*]}. */
+    /** Runs {@code show tls-keys [#ID|FILE|*]}. */
     public String show(List<String> rest) {
         List<TicketKeyFile> files = running.get().ticketKeyFiles();
         boolean all = rest.isEmpty() || rest.getFirst().equals("*");
@@ -44,7 +44,7 @@ public final class TicketKeyCommands {
         return out.toString();
     }
 
-    /** {@code set ssl tls-key #ID|FILE KEY}. */
+    /** Runs {@code set ssl tls-key #ID|FILE KEY}. */
     public String set(List<String> rest) {
         if (rest.size() < 2) {
             return "'set ssl tls-key' expects a filename and the new TLS key in base64 encoding.\n";

@@ -11,10 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code tls-ticket-keys} (manual 5.1): the last three keys of a file. The middle one encrypts, so
- * that all machines can know the newest before any uses it.
- */
+/** The last three keys of a {@code tls-ticket-keys} file (manual 5.1). The middle key encrypts, so that all machines can receive the newest before any uses it. */
 final class TicketKeyFile implements TicketKeys {
 
     private static final int KEPT = 3;
@@ -48,7 +45,7 @@ final class TicketKeyFile implements TicketKeys {
         keys = List.copyOf(all.subList(all.size() - KEPT, all.size()));
     }
 
-    /** Null for what is no base64. */
+    /** Decodes a key, or returns null if it is not valid base64. */
     static @Nullable Bytes decode(String base64) {
         try {
             return Bytes.of(Base64.getDecoder().decode(base64));
@@ -61,12 +58,12 @@ final class TicketKeyFile implements TicketKeys {
         return name;
     }
 
-    /** The oldest first. */
+    /** Returns the keys, oldest first. */
     List<Bytes> keys() {
         return keys;
     }
 
-    /** Adds the newest key and drops the oldest; false when its size is not that of the others. */
+    /** Adds a new key and drops the oldest. Returns false if its size differs from the others. */
     synchronized boolean rotate(Bytes key) {
         if (key.length() != keys.getFirst().length()) {
             return false;

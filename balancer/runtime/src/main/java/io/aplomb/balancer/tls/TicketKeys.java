@@ -4,12 +4,12 @@ import io.aplomb.base.Bytes;
 import java.time.Instant;
 import java.util.List;
 
-/** The keys that protect session tickets (RFC 5077 section 4). Any thread. */
+/** Source of the keys that protect session tickets (RFC 5077 section 4). Thread-safe. */
 sealed interface TicketKeys permits TicketKeyFile, RotatingTicketKeys {
 
-    /** A name, a key for AES and a key for HMAC, of 16 bytes each. */
+    /** A key name, an AES key and an HMAC key of 16 bytes each. */
     int KEY_BYTES = 48;
 
-    /** The keys in force: the first encrypts, all decrypt. */
+    /** Returns the current keys. The first encrypts; all decrypt. */
     List<Bytes> at(Instant now);
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a handshake failed, with HAProxy's numbers and words (manual 7.3.3 {@code fc_err_str}). */
+/** Reasons for a TLS failure, with HAProxy's codes and messages (manual 7.3.3, {@code fc_err_str}). */
 public enum TlsFailure {
     CLOSED(24, "Connection closed during SSL handshake"),
     CLIENT_CHAIN(30, "SSL client CA chain cannot be verified"),
@@ -14,10 +14,10 @@ public enum TlsFailure {
     NOT_VERIFY_HOST(32, "Server presented an SSL certificate different from the configured one"),
     NOT_SERVER_NAME(33, "Server presented an SSL certificate different from the expected one"),
     HANDSHAKE(34, "SSL handshake failure"),
-    /** After the handshake. */
+    /** An error after the handshake. */
     FATAL(43, "SSL fatal error");
 
-    /** Exceptions are wrapped a few times, never in themselves for long. */
+    /** Bounds the search of a cause chain, which is short but could be cyclic. */
     private static final int MAX_CAUSES = 8;
 
     private final int code;
@@ -28,7 +28,7 @@ public enum TlsFailure {
         this.text = text;
     }
 
-    /** Of what the engine threw. */
+    /** Classifies an exception from the TLS engine. */
     public static TlsFailure of(Throwable failed) {
         return RejectedCertificate.behind(failed)
                 .map(RejectedCertificate::failure)
@@ -48,12 +48,12 @@ public enum TlsFailure {
         return causes.stream();
     }
 
-    /** The value of {@code fc_err} and {@code bc_err}. */
+    /** Returns the value of {@code fc_err} and {@code bc_err}. */
     public int code() {
         return code;
     }
 
-    /** The value of {@code fc_err_str} and {@code bc_err_str}. */
+    /** Returns the value of {@code fc_err_str} and {@code bc_err_str}. */
     public String text() {
         return text;
     }

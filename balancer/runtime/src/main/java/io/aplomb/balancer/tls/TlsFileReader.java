@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what TLS settings name, each file once. For one thread. */
+/** Reads the files that TLS settings name, each only once. Not thread-safe. */
 final class TlsFileReader {
 
     private final SortedMap<String, PemBundle> certificates = new TreeMap<>();
@@ -25,14 +25,12 @@ final class TlsFileReader {
     private final SortedMap<String, PemBundle> authorities = new TreeMap<>();
     private final SortedMap<String, PemBundle> revocations = new TreeMap<>();
 
-    /** As they were before they were read, so that no change goes unseen. */
+    /** Taken before each file is read, so that no change is missed. */
     private final Map<String, List<FileStamp>> stamps = new HashMap<>();
 
     private final CertificateLoader loader;
 
-    /**
-     * @param known count as read
-     */
+    /** Creates a reader. @param known files that count as already read */
     TlsFileReader(TlsFiles known) {
         loader = known.loader();
         certificates.putAll(known.certificates());
@@ -52,7 +50,7 @@ final class TlsFileReader {
         readTrust(settings.clients());
     }
 
-    /** What an authority gives out: until it has, there is no file. */
+    /** Reads an ACME certificate, or creates a placeholder if it has not been issued yet. */
     void read(AcmeCertificate awaited) throws IOException, GeneralSecurityException {
         String file = awaited.file();
         if (StartupFiles.exists(Path.of(file))) {
@@ -70,7 +68,7 @@ final class TlsFileReader {
         readTrust(settings.caFile(), settings.crlFile());
     }
 
-    /** A {@code crt-list} or a directory, anew, and what it names if that is not known yet. */
+    /** Rereads a {@code crt-list} or a directory, and reads the files in it that are not loaded yet. */
     void readList(String name) throws IOException, GeneralSecurityException {
         stamp(name);
         CertificateList list =
@@ -113,7 +111,7 @@ final class TlsFileReader {
         PemBundle bundle() throws IOException, GeneralSecurityException;
     }
 
-    /** A survey goes on: the proxy may itself read a file that is withheld there. */
+    /** Loads a file. During a {@link FileSurvey}, errors are ignored, because the proxy may be able to read a withheld file itself. */
     private static void load(Map<String, PemBundle> loaded, String name, Loading loading)
             throws IOException, GeneralSecurityException {
         try {
@@ -125,7 +123,7 @@ final class TlsFileReader {
         }
     }
 
-    /** Of a file, of all files of a directory, or of the machine. */
+    /** Reads CA certificates from a file, from all files of a directory, or from the system trust store. */
     static PemBundle authorities(String name) throws IOException, GeneralSecurityException {
         if (name.equals(CertificateSearch.SYSTEM_CA)) {
             return PemBundle.EMPTY.withChain(TrustedAuthorities.ofMachine());

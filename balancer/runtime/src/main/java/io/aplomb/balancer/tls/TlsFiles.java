@@ -15,17 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The PEM files of one configuration as they are in force, by the names the configuration gives
- * them. Immutable: whoever changes one of them makes a new object.
- *
- * @param loader how certificates were read, and renewed ones will be
- * @param certificates with their keys; one without any certificate was created by a command and not
- *     filled yet
- * @param lists directories among them
- * @param authorities what {@code ca-file} names
- * @param revocations what {@code crl-file} names
- */
+/** The active PEM files of one configuration, by their configured names. Immutable. @param loader the loader for current and renewed certificates @param certificates the certificates with their keys; an empty bundle was created by a command and is not filled yet @param lists the crt-lists and certificate directories @param authorities the {@code ca-file} contents @param revocations the {@code crl-file} contents */
 record TlsFiles(
         CertificateLoader loader,
         SortedMap<String, PemBundle> certificates,
@@ -49,9 +39,7 @@ record TlsFiles(
         revocations = Collections.unmodifiableSortedMap(new TreeMap<>(revocations));
     }
 
-    /**
-     * @param bundle null to take the certificate away
-     */
+    /** Returns a copy with a certificate replaced. @param bundle null to remove it */
     TlsFiles withCertificate(String name, @Nullable PemBundle bundle) {
         return new TlsFiles(
                 loader, with(certificates, name, bundle), lists, authorities, revocations);
@@ -83,10 +71,7 @@ record TlsFiles(
         return changed;
     }
 
-    /**
-     * What a listener shows, the default certificate first; a {@code crt} is a line without
-     * options.
-     */
+    /** Returns a listener's certificates, the default first. A {@code crt} file becomes an entry without options. */
     List<CertificateList.Entry> entries(TlsServer settings) {
         List<CertificateList.Entry> entries = new ArrayList<>();
         for (String source : sources(settings)) {
@@ -100,7 +85,7 @@ record TlsFiles(
         return entries;
     }
 
-    /** The files, directories and lists of a {@code bind} line, in the order they count. */
+    /** Returns the files, directories and lists of a {@code bind} line in order of precedence. */
     static List<String> sources(TlsServer settings) {
         return settings.sources().stream().map(TlsServer.Source::path).toList();
     }
@@ -110,7 +95,7 @@ record TlsFiles(
         return new Site.Plan(shown(entry.file()), settings, trust(settings.clients()));
     }
 
-    /** A certificate as peers get it. */
+    /** Returns a certificate with the chain that is presented to peers. */
     PemBundle shown(String file) throws GeneralSecurityException {
         PemBundle bundle = certificates.get(file);
         if (bundle == null || bundle.certificates().isEmpty()) {
@@ -169,20 +154,20 @@ record TlsFiles(
         return bundle;
     }
 
-    /** False once a file of a deleted server was deleted too. */
+    /** Returns whether all files of the settings are loaded. Those of a deleted server may have been deleted too. */
     boolean hasAllOf(TlsClient settings) {
         return (settings.certificate() == null || certificates.containsKey(settings.certificate()))
                 && (settings.caFile() == null || authorities.containsKey(settings.caFile()))
                 && (settings.crlFile() == null || revocations.containsKey(settings.crlFile()));
     }
 
-    /** Whether connections to a server would be the same with the files of before. */
+    /** Returns whether a server's client certificate and trust settings are the same as with the earlier files. */
     boolean sameAs(TlsFiles before, TlsClient settings) throws GeneralSecurityException {
         String own = settings.certificate();
         return (own == null || shown(own).equals(before.shown(own))) && trustsAs(before, settings);
     }
 
-    /** Whether a server would be verified against the same with the files of before. */
+    /** Returns whether a server's trust settings are the same as with the earlier files. */
     boolean trustsAs(TlsFiles before, TlsClient settings) {
         try {
             return trust(settings).equals(before.trust(settings));

@@ -2,7 +2,7 @@ package io.aplomb.balancer.tls;
 
 import io.aplomb.base.SourcePosition;
 
-/** A certificate, key or list that cannot be used; the message names the file. */
+/** Signals an unusable certificate, key or list. The message names the file. */
 public final class TlsLoadException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class TlsLoadException extends Exception {
         this.position = position;
     }
 
-    /** The {@code bind} or {@code server} line that asked for it. */
+    /** Returns the position of the {@code bind} or {@code server} line that refers to the file. */
     public SourcePosition position() {
         return position;
     }

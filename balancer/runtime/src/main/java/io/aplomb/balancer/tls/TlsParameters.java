@@ -10,28 +10,25 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Versions and ciphers, in HAProxy's words, for Netty's builder. */
+/** Translates HAProxy's TLS version and cipher settings for Netty's context builder. */
 final class TlsParameters {
 
     static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
-    /** HAProxy's own floor since 2.2. */
+    /** HAProxy's default minimum since 2.2. */
     private static final String DEFAULT_MINIMUM = "TLSv1.2";
 
-    /** OpenSSL's order, so that clients get what they got from HAProxy. */
+    /** Follows OpenSSL's order, so that clients negotiate the same cipher as with HAProxy. */
     private static final String DEFAULT_CIPHERS =
             "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES:"
                     + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES:!PSK";
 
-    /**
-     * Chooses none, but leaves all in OpenSSL's order for the words that follow and stand for
-     * several: ciphers that are taken out with a minus keep their places.
-     */
+    /** Prefix that enables no cipher but sorts all into OpenSSL's order for the group keywords that follow. This works because ciphers removed with a minus keep their positions. */
     private static final String OPENSSL_ORDER =
             "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES256:ECDHE+AES:"
                     + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES256:ALL:-ALL:";
 
-    /** Groups of OpenSSL that lists often have beside others, and BoringSSL has not. */
+    /** OpenSSL groups that often appear in curve lists but that BoringSSL lacks. */
     private static final Pattern FOREIGN_GROUP = Pattern.compile("(?i)x448|ffdhe.*|brainpool.*");
 
     private TlsParameters() {}
@@ -43,7 +40,7 @@ final class TlsParameters {
     static void apply(SslContextBuilder builder, TlsServer.Negotiation negotiation) {
         builder.sslProvider(provider())
                 .protocols(versions(negotiation.minVersion(), negotiation.maxVersion()));
-        // Callbacks run at once: as tasks they would run on the same loop, only later.
+        // Run callbacks inline; as tasks they would run on the same loop, only later.
         builder.option(OpenSslContextOption.USE_TASKS, false);
         if (negotiation.curves() != null) {
             String[] groups =
@@ -71,26 +68,24 @@ final class TlsParameters {
         }
     }
 
-    /**
-     * A {@code ciphers} setting without what only OpenSSL knows: security levels and system
-     * profiles.
-     */
+    /** Converts a {@code ciphers} setting, removing OpenSSL-only security levels and system profiles. */
     static String cipherString(@Nullable String ciphers) {
         String known =
                 ciphers == null ? "" : ciphers.replaceAll(":?(@SECLEVEL=[0-9]|PROFILE=SYSTEM)", "");
         if (known.isEmpty()) {
             return DEFAULT_CIPHERS;
         }
-        // BoringSSL knows DEFAULT only as the first word, and no minus beside its groups.
+        // BoringSSL accepts DEFAULT only as the first keyword, and no minus together with
+        // bracketed groups.
         return known.contains("[") ? known : OPENSSL_ORDER + known.replaceFirst("^DEFAULT", "ALL");
     }
 
-    /** In TLS 1.3, as OpenSSL does unless told otherwise. */
+    /** Returns whether to prefer AES-256 in TLS 1.3, as OpenSSL does by default. */
     static boolean prefersAes256(TlsServer.Negotiation wanted) {
         return wanted.cipherSuites() == null || wanted.cipherSuites().startsWith("TLS_AES_256");
     }
 
-    /** From the lowest to the highest, both included; {@code SSLv3} is the lowest we speak. */
+    /** Returns the enabled versions from lowest to highest, inclusive. A minimum of {@code SSLv3} means the lowest supported version. */
     static List<String> versions(@Nullable String minVersion, @Nullable String maxVersion) {
         int from = index(minVersion == null ? DEFAULT_MINIMUM : minVersion, 0);
         int to = index(maxVersion == null ? VERSIONS.getLast() : maxVersion, VERSIONS.size() - 1);
@@ -102,7 +97,7 @@ final class TlsParameters {
         return index < 0 ? fallback : index;
     }
 
-    /** Those of {@code curves}, by the names of RFC 8446 section 4.2.7. */
+    /** Returns the {@code curves} by their names in RFC 8446 section 4.2.7. */
     static List<String> standardCurves(TlsServer.Negotiation wanted) {
         return split(wanted.curves()).stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))

@@ -19,15 +19,12 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What expressions may read of a connection's handshake, be it over or failed. For the connection's
- * event loop.
- */
+/** Details of a connection's completed or failed TLS handshake, for use in expressions. Confined to the connection's event loop. */
 public final class TlsSessionFacts implements TlsFacts {
 
     private static final AttributeKey<TlsSessionFacts> KEY = AttributeKey.valueOf("tls-facts");
 
-    /** OpenSSL's word until a cipher is agreed on. */
+    /** OpenSSL's cipher name before one is negotiated. */
     private static final String NO_CIPHER = "(NONE)";
 
     private @Nullable SslHandler handler;
@@ -47,20 +44,20 @@ public final class TlsSessionFacts implements TlsFacts {
 
     TlsSessionFacts() {}
 
-    /** Of a connection, or of the one that carries an HTTP/2 stream; null without TLS. */
+    /** Returns the facts of a connection, or of the connection that carries an HTTP/2 stream; null without TLS. */
     public static @Nullable TlsSessionFacts of(Channel channel) {
         Channel carrier = Connections.socketOf(channel);
         return carrier.hasAttr(KEY) ? carrier.attr(KEY).get() : null;
     }
 
-    /** Of a health check's connection, after its handshake; for the check's thread. */
+    /** Returns the facts of a health check's connection after its handshake, for use on the check's thread. */
     public static TlsSessionFacts of(SSLSocket established) {
         TlsSessionFacts facts = new TlsSessionFacts();
         facts.socket = established;
         return facts;
     }
 
-    /** Follows the handshake with a server, which has not begun yet. */
+    /** Starts tracking a handshake with a server. Must be called before the handshake starts. */
     public static TlsSessionFacts connecting(Channel channel, SslHandler handler) {
         TlsSessionFacts facts = new TlsSessionFacts();
         facts.attemptedVersion = Collections.max(List.of(handler.engine().getEnabledProtocols()));
@@ -69,7 +66,7 @@ public final class TlsSessionFacts implements TlsFacts {
         return facts;
     }
 
-    /** Whether BoringSSL does the work, for {@code -vv}. */
+    /** Returns the name of the TLS implementation, for {@code -vv}. */
     public static String implementation() {
         return OpenSsl.isAvailable() ? OpenSsl.versionString() : "the JDK's";
     }
@@ -82,7 +79,8 @@ public final class TlsSessionFacts implements TlsFacts {
         site = asked;
         serverName = hello.serverName();
         attemptedVersion = hello.version(asked.versions());
-        // In TLS 1.3 the id is there for middleboxes alone (RFC 8446 appendix D.4).
+        // In TLS 1.3, the session id exists only for middlebox compatibility (RFC 8446 appendix
+        // D.4).
         askedCache = hello.namesSession() && !attemptedVersion.equals("TLSv1.3");
         offer = asked.captureBytes() == 0 ? null : hello.offer().within(asked.captureBytes());
         follow(chosen);
@@ -93,14 +91,14 @@ public final class TlsSessionFacts implements TlsFacts {
         refusal = why;
     }
 
-    /** Notes the suite that a client was answered with: a failure takes the engine with it. */
+    /** Records the cipher suite selected so far, because the engine is released if the handshake fails. */
     public void handshakeGoesOn() {
         if (attemptedCipher == null && handler != null && !handler.handshakeFuture().isDone()) {
             attemptedCipher = EngineFacts.cipher(handler.engine());
         }
     }
 
-    /** The connection has failed after its handshake; returns whether TLS is why. */
+    /** Records a failure after the handshake and returns whether TLS caused it. */
     public boolean failedLater(Throwable why) {
         if (OpenSslError.of(why).isPresent()) {
             refusal = why;
@@ -108,9 +106,7 @@ public final class TlsSessionFacts implements TlsFacts {
         return refusal != null;
     }
 
-    /**
-     * Whether the server ended a handshake of TLS 1.3 that was over for us, and so read no data.
-     */
+    /** Returns whether the server rejected the client certificate after the TLS 1.3 handshake had completed locally, and so read no data. */
     public boolean certificateRefused() {
         return OpenSslError.of(refusal).filter(OpenSslError::refusesCertificate).isPresent();
     }
@@ -124,7 +120,7 @@ public final class TlsSessionFacts implements TlsFacts {
 
     private void follow(SslHandler shaking) {
         handler = shaking;
-        // Read at once: a log line may ask when the engine is gone.
+        // Read these now, because logging may need them after the engine is released.
         shaking.handshakeFuture()
                 .addListener(
                         done -> {
@@ -139,7 +135,7 @@ public final class TlsSessionFacts implements TlsFacts {
 
     @Override
     public @Nullable String serverName() {
-        // In TLS 1.3, OpenSSL looks for a suite before it keeps the name.
+        // In TLS 1.3, OpenSSL selects a suite before it stores the name.
         boolean unread =
                 !handshakeDone()
                         && attemptedVersion.equals(JdkParameters.TLS_1_3)
@@ -192,7 +188,7 @@ public final class TlsSessionFacts implements TlsFacts {
         return npn;
     }
 
-    /** Whether the client asked for a session of the cache. */
+    /** Returns whether the client tried to resume a session from the cache. */
     public boolean askedCache() {
         return askedCache;
     }
@@ -316,17 +312,14 @@ public final class TlsSessionFacts implements TlsFacts {
                 : null;
     }
 
-    /** Where no error is ignored, whoever came in had none. */
+    /** Returns the verification errors. An accepted client has none unless errors are ignored. */
     private Verification errors() {
         return handshakeDone() && (site == null || !site.trust().isLenient())
                 ? Verification.NONE
                 : verification();
     }
 
-    /**
-     * Worked out from the session's chain when first asked for: a resumed session brings no result
-     * along.
-     */
+    /** Verifies the session's chain on first use, because a resumed session carries no verification result. */
     private Verification verification() {
         if (!handshakeDone()) {
             return rejection().map(RejectedCertificate::verification).orElse(Verification.NONE);

@@ -4,13 +4,7 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/**
- * What the certificates of peers are verified against.
- *
- * @param named those of the authorities that clients are told of
- * @param checksRevocation whether there is a {@code crl-file}: each authority of a chain then needs
- *     a list
- */
+/** The trust material against which peer certificates are verified. @param named the authorities advertised to clients @param checksRevocation whether a {@code crl-file} is set, in which case every authority in a chain needs a CRL */
 record Trust(
         List<X509Certificate> authorities,
         List<X509Certificate> named,

@@ -10,17 +10,14 @@ import java.util.function.Supplier;
 import org.bouncycastle.asn1.x509.TBSCertList;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands {@code show|new|set|commit|abort|del ssl ca-file|crl-file} of the runtime socket
- * (management manual 9.3), with HAProxy 2.6's answers. Any thread.
- */
+/** The runtime API commands {@code show|new|set|commit|abort|del ssl ca-file|crl-file}, with the responses of HAProxy 2.6 (management guide 9.3). Thread-safe. */
 public final class TrustCommands {
 
     private final Kind kind;
     private final Supplier<LoadedTlsContexts> running;
     private @Nullable Transaction transaction;
 
-    /** Files of authorities, and of what they revoke. */
+    /** The kind of file: CA certificates or revocation lists. */
     public enum Kind {
         CA("CA", "CAs"),
         CRL("CRL", "CRLs");
@@ -52,12 +49,10 @@ public final class TrustCommands {
         }
     }
 
-    /** What was set and not committed; a reload makes it void. */
+    /** A file that has been set but not committed. A reload discards it. */
     private record Transaction(LoadedTlsContexts contexts, String file, PemBundle bundle) {}
 
-    /**
-     * @param running of the configuration in force
-     */
+    /** Creates the commands for one kind of file. @param running supplies the TLS contexts of the active configuration */
     public TrustCommands(Kind kind, Supplier<LoadedTlsContexts> running) {
         this.kind = kind;
         this.running = running;
@@ -68,7 +63,7 @@ public final class TrustCommands {
         return begun != null && begun.contexts == running.get() ? begun : null;
     }
 
-    /** {@code show ssl ca-file [[*]FILE[:NUMBER]]}. */
+    /** Runs {@code show ssl ca-file [[*]FILE[:NUMBER]]}. */
     public synchronized String show(List<String> rest) {
         Transaction begun = ongoing();
         Map<String, PemBundle> files = kind.in(running.get().files());
@@ -113,9 +108,7 @@ public final class TrustCommands {
         return "Filename: %s\nStatus: %s\n%s".formatted(name, status, details);
     }
 
-    /**
-     * @param number of the only one wanted, 0 for all
-     */
+    /** Formats the certificates or CRLs of a file. @param number the 1-based index of the one to show, or 0 for all */
     private String details(PemBundle bundle, int number) {
         StringBuilder out = new StringBuilder();
         int count = 0;
@@ -158,20 +151,16 @@ public final class TrustCommands {
         return out.toString();
     }
 
-    /** In the order of the file, which the JDK does not keep. */
+    /** Returns the entries in file order, which the JDK does not preserve. */
     private static TBSCertList.CRLEntry[] entries(X509CRL list) {
         try {
             return TBSCertList.getInstance(list.getTBSCertList()).getRevokedCertificates();
         } catch (CRLException impossible) {
-            throw new IllegalStateException("it was read from this form", impossible);
+            throw new IllegalStateException("cannot re-encode a parsed CRL", impossible);
         }
     }
 
-    /**
-     * {@code set ssl ca-file FILE}.
-     *
-     * @param payload in PEM
-     */
+    /** Runs {@code set ssl ca-file FILE}. @param payload the PEM data */
     public synchronized String set(List<String> rest, @Nullable String payload) {
         if (rest.isEmpty() || payload == null) {
             return "'set ssl %s expects a filename and %s as a payload\n"
@@ -201,7 +190,7 @@ public final class TrustCommands {
                 .formatted(begun == null ? "created" : "updated", kind.name, file);
     }
 
-    /** {@code commit ssl ca-file FILE}. */
+    /** Runs {@code commit ssl ca-file FILE}. */
     public synchronized String commit(List<String> rest) {
         if (rest.isEmpty()) {
             return "'commit ssl ca-file expects a filename\n";
@@ -226,7 +215,7 @@ public final class TrustCommands {
         return "Committing " + file + ".".repeat(uses) + "\nSuccess!\n";
     }
 
-    /** {@code abort ssl ca-file FILE}. */
+    /** Runs {@code abort ssl ca-file FILE}. */
     public synchronized String abort(List<String> rest) {
         if (rest.isEmpty()) {
             return "'abort ssl " + kind.word() + "' expects a filename\n";
@@ -245,7 +234,7 @@ public final class TrustCommands {
         return "Transaction aborted for certificate '" + file + "'!\n";
     }
 
-    /** {@code new ssl ca-file FILE}: an empty one, to be filled and named in a {@code crt-list}. */
+    /** Runs {@code new ssl ca-file FILE}, which creates an empty file to be filled and used in a {@code crt-list}. */
     public synchronized String create(List<String> rest) {
         if (rest.isEmpty()) {
             return "'new ssl " + kind.word() + "' expects a filename\n";
@@ -258,7 +247,7 @@ public final class TrustCommands {
         return trouble == null ? "New %s file created '%s'!\n".formatted(kind.name, file) : trouble;
     }
 
-    /** {@code del ssl ca-file FILE}, which nobody may use. */
+    /** Runs {@code del ssl ca-file FILE}, which requires the file to be unused. */
     public synchronized String delete(List<String> rest) {
         if (rest.isEmpty()) {
             return "'del ssl %s' expects a %s file name\n".formatted(kind.word(), kind.name);

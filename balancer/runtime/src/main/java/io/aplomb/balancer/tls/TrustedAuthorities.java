@@ -11,14 +11,12 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS for clients of this program's own that trust whom a file says. */
+/** Creates TLS contexts for Aplomb's own clients that trust the authorities in a file. */
 public final class TrustedAuthorities {
 
     private TrustedAuthorities() {}
 
-    /**
-     * @param file authorities in PEM
-     */
+    /** Creates a client context. @param file the CA certificates in PEM format */
     public static SSLContext context(String file) throws IOException, GeneralSecurityException {
         KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
         anchors.load(null, null);
@@ -30,7 +28,7 @@ public final class TrustedAuthorities {
         return context;
     }
 
-    /** Those that Java trusts, which are Mozilla's but for a few. */
+    /** Returns the authorities of the JVM's default trust store, which closely matches Mozilla's. */
     static List<X509Certificate> ofMachine() throws GeneralSecurityException {
         return List.of(((X509TrustManager) managers(null)[0]).getAcceptedIssuers());
     }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.tls;
 
-/** What can be wrong with a chain, with the numbers of OpenSSL 3 ({@code X509_V_ERR_*}). */
+/** Certificate verification errors with the codes of OpenSSL 3 ({@code X509_V_ERR_*}). */
 enum VerifyError {
     UNABLE_TO_GET_ISSUER_CERT(2),
     UNABLE_TO_GET_CRL(3),

@@ -1,8 +1,4 @@
-/**
- * TLS on both sides: certificates from PEM files, the choice by server name, what expressions may
- * read of a handshake. The protocol itself is BoringSSL's through netty-tcnative, or the JDK's
- * where that library does not load.
- */
+/** TLS towards clients and servers: loading PEM files, selecting certificates by server name, and handshake details for expressions. BoringSSL implements the protocol through netty-tcnative; the JDK is the fallback if that library does not load. */
 @NullMarked
 package io.aplomb.balancer.tls;
 

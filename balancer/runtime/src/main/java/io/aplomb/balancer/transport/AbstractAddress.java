@@ -8,7 +8,7 @@ import java.io.Serial;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 
-/** The name of an abstract unix socket ({@code abns@}), without the zeros around it. */
+/** Address of an abstract unix socket ({@code abns@}), without its leading and padding NUL bytes. */
 final class AbstractAddress extends SocketAddress {
 
     @Serial private static final long serialVersionUID = 1L;
@@ -19,7 +19,7 @@ final class AbstractAddress extends SocketAddress {
         this.name = name;
     }
 
-    /** A connection to it, there at once, to be registered. */
+    /** Connects synchronously and returns the channel, which is not yet registered. */
     Channel connected() throws ConnectException {
         try {
             return new EpollDomainSocketChannel(AbstractSockets.connect(name));

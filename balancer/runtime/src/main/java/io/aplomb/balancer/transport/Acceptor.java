@@ -20,21 +20,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One listening socket on its loop, paused at first. Accepts only while the admission has places,
- * so that what is too much waits in the kernel's queue as HAProxy lets it.
- *
- * <p>A place is taken after {@code accept()}, and another loop may have taken the last one
- * meanwhile: then the connection waits here, the only one, until there is a place.
- */
+/** Handler of one listening socket on its loop, initially paused. It accepts only while the admission has free slots, so that excess connections wait in the kernel's backlog, as with HAProxy. <p>The slot is acquired after {@code accept()}, and another loop may have taken the last one in between. That one connection then waits here until a slot is free. */
 final class Acceptor extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
 
-    /** How long accepting rests when the process has no descriptor left. */
+    /** How long accepting pauses when the process has run out of file descriptors. */
     private static final long EXHAUSTED_PAUSE_MS = 100;
 
-    /** Connections accepted in one go before other work of the loop gets its turn. */
+    /** Number of connections accepted before yielding to the loop's other work. */
     private static final int ACCEPTS_PER_TURN = 16;
 
     private final Listener listener;
@@ -56,9 +50,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
                 }
             };
 
-    /**
-     * @param targets the loops that get the accepted connections in turn
-     */
+    /** Creates an acceptor. @param targets the loops that receive accepted connections in turn */
     Acceptor(Listener listener, ServerChannel channel, Loop home, List<Loop> targets) {
         this.listener = listener;
         this.channel = channel;
@@ -85,18 +77,18 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    /** After a {@link #pause}: clients are refused. From any thread but a loop's. */
+    /** Makes the kernel refuse clients, after {@link #pause}. Must not be called on an event loop. */
     void stopListening() throws IOException {
         if (!listening) {
             return;
         }
-        // Left with the loop, it would report its hang-up without end.
+        // If it stayed registered, the socket would report a hang-up continuously.
         channel.deregister().syncUninterruptibly();
         listening = false;
         Descriptors.stopListening(Addresses.descriptorOf(channel));
     }
 
-    /** Undoes {@link #stopListening}, if that was done. From any thread but a loop's. */
+    /** Reverts {@link #stopListening}, if it was called. Must not be called on an event loop. */
     void listen(int backlog) throws IOException {
         if (!listening) {
             Descriptors.listen(Addresses.descriptorOf(channel), backlog);
@@ -114,7 +106,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    /** Takes up what a reload may change of a socket that stays. */
+    /** Applies the settings that a reload can change on a socket that stays open. */
     private void follow() {
         Admission admission = listener.admission();
         if (admission.equals(followed)) {
@@ -175,7 +167,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Sockets that Netty did not bind never were active, so their end is told by this alone. */
+    /** Cleans up. Sockets that Netty did not bind are never active, so only this event signals their close. */
     @Override
     public void channelUnregistered(ChannelHandlerContext ctx) {
         home.forget(retry);
@@ -194,13 +186,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /**
-     * Goes on with a turn of accepts until the kernel has no more, or the admission is found full.
-     * Netty's own judgement is by bytes, and would end each turn after one connection: the last of
-     * a burst would wait for as many rounds of a busy loop as there are before it.
-     *
-     * <p>NIO stays at one: it accepts a whole turn before the admission hears of the first.
-     */
+    /** Read policy that keeps accepting until the backlog is empty or the admission is full. Netty's default policy counts bytes and would stop after one connection, so the last connection of a burst would wait one loop iteration for each before it. <p>NIO stays at one connection per iteration, because it accepts a whole batch before the admission sees the first. */
     private final class GatedAccepts extends DefaultMaxMessagesRecvByteBufAllocator {
 
         GatedAccepts() {

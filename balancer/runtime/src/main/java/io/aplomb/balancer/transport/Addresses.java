@@ -13,12 +13,12 @@ import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
-/** Between the addresses of configurations, of the JDK and of Netty. */
+/** Conversions between configuration, JDK and Netty addresses. */
 public final class Addresses {
 
     private Addresses() {}
 
-    /** The address of the other end or of ours; null for a unix socket. */
+    /** Returns the IP address, or null for a unix socket. */
     public static @Nullable IpAddress ipOf(@Nullable SocketAddress address) {
         if (address instanceof InetSocketAddress inet && inet.getAddress() != null) {
             return IpAddress.ofBytes(inet.getAddress().getAddress());
@@ -26,7 +26,7 @@ public final class Addresses {
         return null;
     }
 
-    /** The port; 0 for a unix socket. */
+    /** Returns the port, or 0 for a unix socket. */
     public static int portOf(@Nullable SocketAddress address) {
         return address instanceof InetSocketAddress inet ? inet.getPort() : 0;
     }
@@ -35,16 +35,11 @@ public final class Addresses {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(address.toBytes()), port);
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("4 or 16 octets are always an address", impossible);
+            throw new IllegalStateException("4 or 16 bytes are always a valid address", impossible);
         }
     }
 
-    /**
-     * Where to listen or connect.
-     *
-     * @throws IOException for a name, which whoever made the configuration has to resolve, and for
-     *     a descriptor, which has no address
-     */
+    /** Returns the socket address for listening or connecting. Resolving a host name blocks. @throws IOException if a host name cannot be resolved, or for a descriptor, which has no address */
     static SocketAddress socketAddress(EndpointSpec endpoint, Transport transport)
             throws IOException {
         return switch (endpoint) {
@@ -74,18 +69,18 @@ public final class Addresses {
                 && inet.getAddress() instanceof java.net.Inet6Address;
     }
 
-    /** The system's words without Netty's {@code bind(..) failed with error(-98): }. */
+    /** Returns the operating system's error text without Netty's prefix {@code bind(..) failed with error(-98): }. */
     public static String systemWords(String message) {
         int lead = message.lastIndexOf("): ");
         return lead < 0 ? message : message.substring(lead + 3);
     }
 
-    /** Where a channel is, for people. */
+    /** Formats the local address of a channel for display. */
     public static String text(Channel channel) {
         return text(channel.localAddress());
     }
 
-    /** A text for people: {@code 127.0.0.1:80} or the path of a unix socket; "" for null. */
+    /** Formats an address for display, such as {@code 127.0.0.1:80} or a unix socket path. Returns "" for null. */
     public static String text(@Nullable SocketAddress address) {
         if (address == null) {
             return "";
@@ -95,7 +90,7 @@ public final class Addresses {
                 : address.toString();
     }
 
-    /** The file descriptor under a channel, -1 where its transport does not tell. */
+    /** Returns the file descriptor of a channel, or -1 if its transport does not expose it. */
     public static int descriptorOf(Channel channel) {
         return channel instanceof UnixChannel unix ? unix.fd().intValue() : -1;
     }

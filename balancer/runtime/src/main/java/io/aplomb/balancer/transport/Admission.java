@@ -3,32 +3,21 @@ package io.aplomb.balancer.transport;
 import io.aplomb.balancer.model.ListenOptions;
 import io.netty.channel.Channel;
 
-/**
- * Whom a {@link Listener} asks before it accepts and hands what it accepted. Called on event loops;
- * implementations are shared by all of them.
- */
+/** Admission control for a {@link Listener}, and the receiver of its accepted connections. Implementations are shared by all event loops and must be thread-safe. */
 public interface Admission {
 
-    /**
-     * Takes a place for one more connection, to be given back by whoever ends the connection.
-     *
-     * @return 0 when there is a place; otherwise, with no place taken, after how many milliseconds
-     *     to ask again, or a negative number to wait for {@link Listener#resume()}
-     */
+    /** Tries to acquire a slot for a connection. The code that ends the connection must release it. @return 0 on success; otherwise the delay in milliseconds before retrying, or a negative number to wait for {@link Listener#resume()} */
     long tryEnter();
 
-    /**
-     * Takes over a connection for which a place was taken. It is not registered yet: options and
-     * handlers are to be set before {@link Loop#adopt(io.netty.channel.Channel)} is called for it.
-     */
+    /** Takes over a connection that holds a slot. It is not registered yet: set its options and handlers, then call {@link Loop#adopt(io.netty.channel.Channel)}. */
     void accepted(Listener listener, Channel connection, Loop loop);
 
-    /** Which loops serve its connections, and how many are accepted in one go. */
+    /** Returns the options that select the serving loops and the accept batch size. */
     default ListenOptions options() {
         return ListenOptions.NONE;
     }
 
-    /** Whether the acknowledgement of a client's first bytes waits to go with the answer. */
+    /** Returns whether the ACK of a client's first bytes is delayed so that it accompanies the response. */
     default boolean delaysFirstAck() {
         return false;
     }

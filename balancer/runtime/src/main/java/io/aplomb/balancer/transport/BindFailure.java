@@ -2,18 +2,14 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.base.SourcePosition;
 
-/** A configured address that could not be listened on. */
+/** Failure to listen on a configured address. */
 public final class BindFailure extends Exception {
 
     private final SourcePosition position;
     private final String address;
     private final String reason;
 
-    /**
-     * @param position the bind line
-     * @param address as the configuration gives it
-     * @param reason the system's words, such as {@code Address already in use}
-     */
+    /** Creates the exception. @param position the bind line @param address the address as configured @param reason the operating system's message, such as {@code Address already in use} */
     public BindFailure(SourcePosition position, String address, String reason) {
         super("cannot bind " + address + ": " + reason);
         this.position = position;

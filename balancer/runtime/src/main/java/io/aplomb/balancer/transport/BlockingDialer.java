@@ -18,23 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Connects for those who block on a virtual thread where the JDK's own sockets cannot: to unix
- * sockets, abstract names included, and from a server's source, interface or namespace. One event
- * loop, started with the first connection. Any thread.
- */
+/** Connector for blocking callers on virtual threads, for cases that JDK sockets do not support: unix sockets, including abstract ones, and a server's source address, interface or namespace. It uses one event loop, started on first use. Thread-safe. */
 public final class BlockingDialer implements AutoCloseable {
 
     private final Transport transport = Transport.best();
     private @Nullable EventLoopGroup group;
     private boolean closed;
 
-    /**
-     * Connects.
-     *
-     * @throws SocketTimeoutException when it takes longer
-     * @throws IOException when it fails, in the system's words
-     */
+    /** Connects to a unix socket. @throws SocketTimeoutException if the timeout expires @throws IOException with the operating system's message if connecting fails */
     public BlockingStream connect(EndpointSpec endpoint, long timeoutMs) throws IOException {
         BlockingStream stream = new BlockingStream();
         Bootstrap bootstrap =
@@ -53,12 +44,9 @@ public final class BlockingDialer implements AutoCloseable {
         return await(connecting, stream, timeoutMs);
     }
 
-    /**
-     * The same by TCP.
-     *
-     * @param reset whether its close is a reset
-     */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task's future and the one in it are awaited
+    /** Connects over TCP. @param reset whether closing sends a reset */
+    // both the task's future and the nested one are awaited
+    @SuppressWarnings("FutureReturnValueIgnored")
     public BlockingStream connect(Outbound outbound, boolean reset, long timeoutMs)
             throws IOException {
         BlockingStream stream = new BlockingStream();
@@ -103,7 +91,7 @@ public final class BlockingDialer implements AutoCloseable {
         return stream;
     }
 
-    /** Netty says {@code connect(..) failed with error(-111): Connection refused: path}. */
+    /** Extracts the reason from a Netty message such as {@code connect(..) failed with error(-111): Connection refused: path}. */
     private static IOException failure(Throwable cause) {
         String words = Addresses.systemWords(String.valueOf(cause.getMessage()));
         int path = words.indexOf(": ");
@@ -126,7 +114,7 @@ public final class BlockingDialer implements AutoCloseable {
         return running;
     }
 
-    /** Closes every connection; returns at once. */
+    /** Closes all connections. Returns immediately. */
     @Override
     public synchronized void close() {
         closed = true;

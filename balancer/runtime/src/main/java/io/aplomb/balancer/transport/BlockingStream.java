@@ -18,19 +18,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection of a {@code BlockingDialer}, read and written by one thread that blocks. The event
- * loop reads only when asked, so what is kept is never more than one read.
- */
+/** Connection from a {@code BlockingDialer}, used by one blocking thread. The event loop reads only on demand, so at most one read is buffered. Not thread-safe. */
 public final class BlockingStream implements AutoCloseable {
 
     private static final byte[] NOTHING = new byte[0];
 
-    /** What the event loop tells the reader. */
+    /** Event passed from the event loop to the reading thread. */
     private sealed interface Arrival {
         record Data(byte[] octets) implements Arrival {}
 
-        /** End of the stream, or why it broke. */
+        /** End of the stream, with the cause if it failed. */
         record End(@Nullable Throwable cause) implements Arrival {}
     }
 
@@ -49,18 +46,12 @@ public final class BlockingStream implements AutoCloseable {
         channel = connected;
     }
 
-    /** Our end of it. */
+    /** Returns the local address. */
     public @Nullable SocketAddress localAddress() {
         return channel == null ? null : channel.localAddress();
     }
 
-    /**
-     * Reads what there is, waiting for at least one octet.
-     *
-     * @return octets read, -1 at the end of the stream
-     * @throws SocketTimeoutException when the time is over
-     * @throws IOException when the connection broke
-     */
+    /** Reads the available bytes, waiting for at least one. @return the number of bytes read, or -1 at the end of the stream @throws SocketTimeoutException if the timeout expires @throws IOException if the connection failed */
     public int read(byte[] into, int offset, long timeoutMs) throws IOException {
         if (taken == current.length) {
             Channel from = Check.present(channel, "connected socket");
@@ -73,7 +64,7 @@ public final class BlockingStream implements AutoCloseable {
                     taken = 0;
                 }
                 case Arrival.End end -> {
-                    // The end stays the end, however often it is asked for.
+                    // Requeue, so that later reads also see the end.
                     arrivals.add(end);
                     return ended(end);
                 }
@@ -106,12 +97,7 @@ public final class BlockingStream implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends all of it.
-     *
-     * @throws SocketTimeoutException when the time is over
-     * @throws IOException when the connection broke
-     */
+    /** Sends all the data. @throws SocketTimeoutException if the timeout expires @throws IOException if the connection failed */
     public void write(byte[] data, long timeoutMs) throws IOException {
         ChannelFuture writing =
                 Check.present(channel, "connected socket")
@@ -137,7 +123,7 @@ public final class BlockingStream implements AutoCloseable {
         }
     }
 
-    /** On the event loop. */
+    /** Handler that queues input for the reading thread. Runs on the event loop. */
     private static final class Reader extends ChannelInboundHandlerAdapter {
 
         private final BlockingQueue<Arrival> arrivals;

@@ -13,15 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * TCP sockets that one process binds for another, which lacks the right. They do not listen yet, so
- * they take no client from those that do.
- */
+/** TCP sockets that a privileged process binds for an unprivileged one. They are not listening yet, so they take no clients from sockets that are. */
 public final class BoundSockets {
 
     private BoundSockets() {}
 
-    /** Whether a line is for such sockets: TCP, at a port that it names. */
+    /** Returns whether a bind line qualifies: it must use TCP with an explicit port. */
     public static boolean suits(Bind bind) {
         return switch (bind.endpoint()) {
             case EndpointSpec.Inet(var _, int port) -> port != 0;
@@ -31,16 +28,13 @@ public final class BoundSockets {
         };
     }
 
-    /** One word by which both processes know a line's address and the options of its sockets. */
+    /** Returns a token by which both processes identify a bind line's address and socket options. */
     public static String name(Bind bind) {
         byte[] key = ListenKey.of(bind).toString().getBytes(StandardCharsets.UTF_8);
         return UUID.nameUUIDFromBytes(key).toString();
     }
 
-    /**
-     * The descriptors of as many sockets as a process with so many event loops would open. On a
-     * platform thread.
-     */
+    /** Binds as many sockets as a process with this many event loops would open, and returns their descriptors. Call on a platform thread. */
     public static List<Integer> bind(Bind bind, int loops) throws BindFailure {
         List<Integer> bound = new ArrayList<>();
         try {

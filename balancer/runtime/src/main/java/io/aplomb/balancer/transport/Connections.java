@@ -14,10 +14,7 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.util.function.Consumer;
 
-/**
- * Makes connections and gives accepted ones their options: one write buffer of about {@code
- * tune.bufsize} per direction, no delay (Netty's default), half-closing left to the handlers.
- */
+/** Factory for outgoing connections, which also configures accepted ones. Each gets a write buffer of about {@code tune.bufsize}, TCP_NODELAY (Netty's default), and half-close handling by its handlers. */
 public final class Connections {
 
     private final Transport transport;
@@ -26,9 +23,7 @@ public final class Connections {
     private final WriteBufferWaterMark waterMark;
     private final Consumer<Channel> tlsOpened;
 
-    /**
-     * @param tlsOpened told of each connection to a server that is to speak TLS
-     */
+    /** Creates the factory. @param tlsOpened notified of each TLS connection to a server */
     public Connections(
             Transport transport,
             ByteBufAllocator allocator,
@@ -41,16 +36,12 @@ public final class Connections {
         this.waterMark = new WriteBufferWaterMark(bufferBytes, 2 * bufferBytes);
     }
 
-    /** The address to connect to or from. */
+    /** Converts an endpoint to a socket address. */
     public SocketAddress address(EndpointSpec endpoint) throws IOException {
         return Addresses.socketAddress(endpoint, transport);
     }
 
-    /**
-     * A channel to be registered and then given to {@link #connect}, with its options set.
-     *
-     * @throws IOException when the other end of an abstract unix socket refuses
-     */
+    /** Creates a configured channel, which the caller registers and passes to {@link #connect}. @throws IOException if an abstract unix socket refuses the connection */
     public Channel newConnection(SocketAddress remote) throws IOException {
         if (remote instanceof AbstractAddress address) {
             Channel channel = address.connected();
@@ -67,16 +58,14 @@ public final class Connections {
         return channel;
     }
 
-    /** Connects a channel that was made for that address. */
+    /** Connects a channel that was created for this address. */
     public static ChannelFuture connect(Channel channel, SocketAddress remote) {
         return remote instanceof AbstractAddress
                 ? channel.newSucceededFuture()
                 : channel.connect(remote);
     }
 
-    /**
-     * Begins a connection on that loop, from its thread. The caller bounds how long it may take.
-     */
+    /** Starts connecting on a loop, from that loop's thread. The caller must enforce a timeout. */
     public ChannelFuture connect(Outbound outbound, Loop loop) throws IOException {
         return outbound.connect(
                 transport,
@@ -87,7 +76,7 @@ public final class Connections {
                 });
     }
 
-    /** A connection to a server is to speak TLS. */
+    /** Reports a new TLS connection to a server. */
     public void tlsOpened(Channel channel) {
         tlsOpened.accept(channel);
     }
@@ -102,21 +91,21 @@ public final class Connections {
         config.setAutoClose(false);
     }
 
-    /** The connection that carries a stream of HTTP/2; any other channel itself. */
+    /** Returns the parent socket of an HTTP/2 stream, or the channel itself. */
     public static Channel socketOf(Channel channel) {
         return channel instanceof DuplexChannel || channel.parent() == null
                 ? channel
                 : channel.parent();
     }
 
-    /** Makes the next close a reset, so that the peer does not take it for a normal end. */
+    /** Makes the next close send a reset, so that the peer does not mistake it for a normal end. */
     public static void resetOnClose(Channel channel) {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }
     }
 
-    /** Why a future failed. */
+    /** Returns the cause of a failed future. */
     public static Throwable causeOf(Future<?> failed) {
         Throwable cause = failed.cause();
         return cause == null ? new IOException("cancelled") : cause;

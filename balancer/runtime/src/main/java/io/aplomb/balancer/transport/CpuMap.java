@@ -9,17 +9,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Binds loops to processors ({@code cpu-map}), and frees those that a reload no longer names. */
+/** CPU affinity of the event loops ({@code cpu-map}). Restores the affinity of loops that a reload no longer maps. */
 final class CpuMap {
 
     private static final Logger LOG = LoggerFactory.getLogger(CpuMap.class);
 
-    /** What each loop had before it was first bound. */
+    /** Each loop's affinity before it was first changed. */
     private final Map<Loop, Set<Integer>> original = new ConcurrentHashMap<>();
 
-    /**
-     * @param processors null for those it began with
-     */
+    /** Sets the affinity of a loop. @param processors the processors, or null to restore the original set */
     void place(Loop loop, @Nullable Set<Integer> processors) {
         Set<Integer> wanted = processors == null ? original.get(loop) : processors;
         if (wanted != null) {

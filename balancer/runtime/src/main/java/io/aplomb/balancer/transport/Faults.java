@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells what peers do from what we did wrong, when an exception reaches the end of a pipeline. */
+/** Classification of exceptions that reach the end of a pipeline into peer errors and bugs. */
 public final class Faults {
 
     private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
@@ -14,12 +14,12 @@ public final class Faults {
 
     private Faults() {}
 
-    /** How many connections bugs have cost in this process; fuzzing and soaking watch it. */
+    /** Returns the number of connections closed because of bugs in this process. Fuzz and soak tests monitor it. */
     public static long bugs() {
         return BUGS.get();
     }
 
-    /** A reset or a TLS alert is everyday; anything else is a bug, and costs one connection. */
+    /** Logs and counts an exception as a bug, unless it is a routine peer error such as a reset or TLS alert. */
     public static void report(Throwable cause) {
         boolean ofPeer =
                 cause instanceof IOException

@@ -4,19 +4,13 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * What one loop has written and not sent yet. It is sent when all events of a round are dealt with:
- * a peer that the first of many answers wakes finds the others too, where it would otherwise be
- * woken for each, at the expense of who sends. A round with one event sends as soon as before.
- *
- * <p>For the loop's own thread.
- */
+/** Queue of one loop's pending flushes, which run after all events of a round have been handled. A peer is then woken once for many responses instead of once for each, which would cost the sender CPU time. A round with a single event is not delayed. <p>Confined to one event loop. */
 final class FlushQueue {
 
     private final Deque<Output> outputs = new ArrayDeque<>();
     private final Deque<ChannelHandlerContext> contexts = new ArrayDeque<>();
 
-    /** Sends what was written there at the end of this round, or now when that is much. */
+    /** Flushes the context at the end of this round, or immediately if its channel is not writable. */
     void add(ChannelHandlerContext context) {
         if (context.channel().isWritable()) {
             contexts.add(context);
@@ -25,12 +19,12 @@ final class FlushQueue {
         }
     }
 
-    /** Sends what an output holds at the end of this round. */
+    /** Sends the output's held buffer at the end of this round. */
     void add(Output output) {
         outputs.add(output);
     }
 
-    /** Sends all that waits, and what that makes others write. */
+    /** Runs all pending flushes, including those that they trigger. */
     void sendAll() {
         while (!outputs.isEmpty() || !contexts.isEmpty()) {
             if (outputs.isEmpty()) {

@@ -18,10 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Listening sockets of a former process, or those that root has bound for a reload, until bind
- * lines take them. For one thread at a time.
- */
+/** Sockets received from a previous process, or bound by the privileged process for a reload, held until bind lines claim them. Not thread-safe. */
 public final class InheritedSockets implements AutoCloseable {
 
     // Linux: <asm-generic/socket.h>, <netinet/in.h>, <net/if.h>.
@@ -36,7 +33,7 @@ public final class InheritedSockets implements AutoCloseable {
 
     private final Map<String, List<Integer>> byLine = new HashMap<>();
 
-    /** What cannot be changed once a socket is bound. */
+    /** The socket properties that cannot change after binding. */
     private record Name(SocketAddress address, String device, boolean v6Only, long network) {
         static Name ofUnix(String path) {
             return new Name(new DomainSocketAddress(path), "", false, 0);
@@ -60,19 +57,19 @@ public final class InheritedSockets implements AutoCloseable {
         SocketTransfer.closeAll(useless);
     }
 
-    /** For a process without a predecessor. */
+    /** Returns an empty set, for a process without a predecessor. */
     public static InheritedSockets none() {
         return new InheritedSockets();
     }
 
-    /** Of {@link BoundSockets}, by the names of their lines. */
+    /** Wraps descriptors from {@link BoundSockets}, keyed by the names of their bind lines. */
     public static InheritedSockets bound(Map<String, List<Integer>> descriptors) {
         InheritedSockets sockets = new InheritedSockets();
         sockets.byLine.putAll(descriptors);
         return sockets;
     }
 
-    /** Of a namespace of {@code ip netns}, or with null of this process. */
+    /** Returns the cookie of an {@code ip netns} namespace, or of this process's namespace for null. */
     private static long network(@Nullable String namespace) throws IOException {
         Socket probe =
                 namespace == null
@@ -85,7 +82,7 @@ public final class InheritedSockets implements AutoCloseable {
         }
     }
 
-    /** Tells namespaces apart, which may have the same addresses; 0 before Linux 5.14. */
+    /** Returns a socket's namespace cookie, which distinguishes namespaces with equal addresses; 0 before Linux 5.14. */
     private static long networkOf(int descriptor) {
         ByteBuffer cookie = ByteBuffer.allocateDirect(Long.BYTES);
         try {
@@ -99,7 +96,7 @@ public final class InheritedSockets implements AutoCloseable {
     private static Name nameOf(int descriptor) throws IOException {
         Descriptors.Family family = Descriptors.family(descriptor);
         if (family == Descriptors.Family.UNIX) {
-            // Both programs bind beside the path, then rename.
+            // Both HAProxy and Aplomb bind to a temporary path and then rename it.
             return Name.ofUnix(
                     Descriptors.unixName(descriptor).replaceFirst("\\.[0-9]+\\.tmp$", ""));
         }
@@ -112,14 +109,14 @@ public final class InheritedSockets implements AutoCloseable {
                 networkOf(descriptor));
     }
 
-    /** The interface that a socket is bound to, empty for none. */
+    /** Returns the interface to which a socket is bound, or an empty string. */
     static String device(int descriptor) throws IOException {
         ByteBuffer name = ByteBuffer.allocateDirect(INTERFACE_NAME_BYTES);
         new Socket(descriptor).getRawOpt(SOL_SOCKET, SO_BINDTODEVICE, name);
         return StandardCharsets.UTF_8.decode(name.clear()).toString().replace("\0", "");
     }
 
-    /** Those that listen where a line says; they are the caller's from now on. */
+    /** Removes and returns the descriptors that match a bind line. The caller takes ownership. */
     List<Integer> take(Bind bind, Transport transport) throws IOException {
         if (!byLine.isEmpty()) {
             return Objects.requireNonNullElse(byLine.remove(BoundSockets.name(bind)), List.of());
@@ -148,7 +145,7 @@ public final class InheritedSockets implements AutoCloseable {
         return Objects.requireNonNullElse(byName.remove(name), List.of());
     }
 
-    /** Closes those that no line took. */
+    /** Closes the sockets that no bind line claimed. */
     @Override
     public void close() {
         byName.values().forEach(SocketTransfer::closeAll);

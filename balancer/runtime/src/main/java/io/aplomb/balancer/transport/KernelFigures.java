@@ -9,10 +9,10 @@ import io.netty.channel.unix.RawUnixChannelOption;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** What the kernel tells of a TCP connection at one moment: TCP_INFO of tcp(7). */
+/** Snapshot of the kernel's statistics for a TCP connection (TCP_INFO in tcp(7)). */
 public final class KernelFigures implements TcpFacts {
 
-    /** Where {@code tcpi_bytes_acked} stands (Linux 4.1), which Netty's class lacks. */
+    /** Offset of {@code tcpi_bytes_acked} (Linux 4.1), which Netty's class lacks. */
     private static final int BYTES_ACKED_AT = 120;
 
     private static final int IPPROTO_TCP = 6;
@@ -25,7 +25,7 @@ public final class KernelFigures implements TcpFacts {
         this.info = info;
     }
 
-    /** The figures now; null when it is no TCP connection, or is closed. */
+    /** Returns the current statistics, or null if the channel is closed or not TCP. */
     public static @Nullable TcpFacts of(Channel channel) {
         if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
             return null;
@@ -37,10 +37,7 @@ public final class KernelFigures implements TcpFacts {
         }
     }
 
-    /**
-     * Bytes that the server of a connection made here has acknowledged, the SYN being one; 0 when
-     * that is unknown.
-     */
+    /** Returns the number of bytes that the server of an outgoing connection has acknowledged, counting the SYN as one, or 0 if unknown. */
     public static long acknowledgedBytes(Channel channel) {
         if (!(channel instanceof EpollSocketChannel) || !channel.isOpen()) {
             return 0;

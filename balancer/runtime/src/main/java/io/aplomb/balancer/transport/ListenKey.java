@@ -5,7 +5,7 @@ import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.SocketAccess;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a bind line that is fixed when the socket is made. */
+/** The properties of a bind line that are fixed when its socket is created. */
 public record ListenKey(
         EndpointSpec endpoint,
         boolean v6Only,
@@ -18,7 +18,7 @@ public record ListenKey(
         @Nullable String namespace,
         SocketAccess access) {
 
-    /** The key of a bind line. */
+    /** Returns the key of a bind line. */
     public static ListenKey of(Bind bind) {
         return new ListenKey(
                 bind.endpoint(),

@@ -12,15 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One {@code bind} line that is listened on, by one socket per event loop where the kernel can
- * spread connections over them ({@code SO_REUSEPORT}), else by one.
- *
- * <p>It is opened without accepting: connections wait in the kernel until {@link #begin}. So
- * several can be opened, and closed again when one of them fails, without anybody being served.
- *
- * <p>Outlives reloads: the admission can be replaced while it accepts.
- */
+/** Listening sockets of one {@code bind} line: one per event loop if the kernel can distribute connections among them ({@code SO_REUSEPORT}), otherwise a single one. <p>A new listener does not accept; connections wait in the kernel until {@link #begin}. Several listeners can therefore be opened, and closed again if one fails, without serving any client. <p>A listener survives reloads, which replace its admission while it accepts. */
 public final class Listener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
@@ -31,7 +23,7 @@ public final class Listener {
     private volatile Admission admission;
     private @Nullable UnixSocketFile file;
 
-    /** Whether a pause gives the port up: not where another process has the same sockets. */
+    /** Whether pausing releases the port. False if another process shares the sockets. */
     private volatile boolean ownsPort;
 
     Listener(Admission admission, List<Loop> loops, int backlog) {
@@ -44,7 +36,7 @@ public final class Listener {
         return loops;
     }
 
-    /** The loops of these numbers; those beyond {@code nbthread} wrap around, as in HAProxy. */
+    /** Returns the loops with these thread numbers. Numbers above {@code nbthread} wrap around, as in HAProxy. */
     List<Loop> loops(Set<Integer> threads) {
         return threads.stream()
                 .map(thread -> loops.get((thread - 1) % loops.size()))
@@ -60,7 +52,7 @@ public final class Listener {
         acceptors.add(acceptor);
     }
 
-    /** Its sockets for a process that takes over: of a path only the first, which has the file. */
+    /** Returns the sockets to hand to a successor process. For a unix path, that is only the first, which owns the file. */
     List<ServerChannel> passOn() {
         ownsPort = false;
         if (file != null) {
@@ -80,18 +72,14 @@ public final class Listener {
         file = socketFile;
     }
 
-    /**
-     * Takes the path of a unix socket over from whoever had it; nothing to do for others.
-     *
-     * @throws IOException when that is refused; the former socket keeps it
-     */
+    /** Moves a unix socket to its final path, replacing any previous socket. Does nothing for other sockets. @throws IOException if that fails; the previous socket then keeps the path */
     public void publish() throws IOException {
         if (file != null) {
             file.publish();
         }
     }
 
-    /** Closes it and gives the path back that {@link #publish} took. */
+    /** Closes the listener and undoes {@link #publish}. */
     public void giveUp() {
         if (file != null) {
             file.takeBack();
@@ -99,7 +87,7 @@ public final class Listener {
         close();
     }
 
-    /** Accepts from now on. */
+    /** Starts accepting connections. */
     public void begin() {
         if (file != null) {
             file.settle();
@@ -107,38 +95,33 @@ public final class Listener {
         acceptors.forEach(Acceptor::unpause);
     }
 
-    /**
-     * Connections accepted from now on go there, and there are some even after a {@link #pause}.
-     */
+    /** Directs new connections to another admission, and ends any {@link #pause}. */
     public void reassign(Admission newAdmission) {
         admission = newAdmission;
         var _ = unpause();
     }
 
-    /** Whether all its sockets are open. From any thread. */
+    /** Returns whether all sockets are open. Callable from any thread. */
     public boolean isBound() {
-        // Netty never calls a unix socket active that it has not bound itself.
+        // Netty never reports a unix socket as active unless it bound it itself.
         return acceptors.stream().allMatch(acceptor -> acceptor.channel().isOpen());
     }
 
-    /** Where it really listens: with the port the kernel chose when 0 was asked for. */
+    /** Returns the bound address, including the port that the kernel chose for port 0. */
     public SocketAddress localAddress() {
         return file == null
                 ? acceptors.getFirst().channel().localAddress()
                 : new DomainSocketAddress(file.path());
     }
 
-    /** Asks the admission again, after it said to wait. From any thread. */
+    /** Retries the admission after it had no free slot. Callable from any thread. */
     public void resume() {
         for (Acceptor acceptor : acceptors) {
             acceptor.resume();
         }
     }
 
-    /**
-     * Stops accepting and keeps the sockets ({@code disable frontend}). A TCP port of its own then
-     * refuses clients, so that they go elsewhere. From any thread but a loop's.
-     */
+    /** Stops accepting and keeps the sockets ({@code disable frontend}). An unshared TCP port then refuses clients, so that they try elsewhere. Must not be called on an event loop. */
     public synchronized void pause() {
         for (Acceptor acceptor : acceptors) {
             acceptor.pause();
@@ -155,11 +138,7 @@ public final class Listener {
         }
     }
 
-    /**
-     * Ends a {@link #pause()}.
-     *
-     * @return false when another program has taken the port meanwhile
-     */
+    /** Ends a {@link #pause()}. @return false if another program has taken the port in the meantime */
     public synchronized boolean unpause() {
         try {
             for (Acceptor acceptor : acceptors) {
@@ -173,7 +152,7 @@ public final class Listener {
         }
     }
 
-    /** Stops listening. Connections already accepted stay. From any thread but a loop's. */
+    /** Stops listening. Accepted connections continue. Must not be called on an event loop. */
     public void close() {
         for (Acceptor acceptor : acceptors) {
             ((Channel) acceptor.channel()).close().syncUninterruptibly();

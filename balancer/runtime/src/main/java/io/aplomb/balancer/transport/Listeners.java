@@ -21,14 +21,12 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * Opens what bind lines ask for. Called from control threads; opening waits for the kernel only.
- */
+/** Factory that opens the listeners of bind lines. Called from control threads; it blocks only on system calls. */
 public final class Listeners {
 
     private static final int DEFAULT_BACKLOG = 4096;
 
-    /** Above standard input, output and error. */
+    /** Lowest descriptor number for duplicates, above standard input, output and error. */
     private static final int LOWEST_COPY = 3;
 
     private final Transport transport;
@@ -39,15 +37,11 @@ public final class Listeners {
         this.loops = loops;
     }
 
-    /**
-     * Listens on a bind line without accepting yet.
-     *
-     * @throws BindFailure when the kernel refuses; nothing stays open then
-     */
+    /** Listens on a bind line without accepting yet. @throws BindFailure if the kernel refuses; nothing is left open */
     public Listener open(Bind bind, Admission admission, InheritedSockets inherited)
             throws BindFailure {
         Listener listener = new Listener(admission, loops, backlog(bind));
-        // A port that the kernel chose would be another one after a pause.
+        // A kernel-assigned port would change after a pause.
         if (BoundSockets.suits(bind) && transport == Transport.EPOLL) {
             listener.ownPort();
         }
@@ -74,7 +68,7 @@ public final class Listeners {
         }
     }
 
-    /** A refusal of the system, for the one who wrote the bind line. */
+    /** Converts a system error into a message for the operator. */
     public static BindFailure failure(Bind bind, IOException refused) {
         String words =
                 switch (refused) {
@@ -86,10 +80,10 @@ public final class Listeners {
         return new BindFailure(bind.position(), bind.endpoint().text(), words);
     }
 
-    /** Accepts from the sockets of a former process: from all, as each has a queue of its own. */
+    /** Accepts from all the sockets of a previous process, since each has its own backlog. */
     private void takeOver(Listener listener, Bind bind, List<Integer> former) throws IOException {
         if (bind.endpoint() instanceof EndpointSpec.Unix(String path)) {
-            // The path gets a new socket, with the owner and mode that this line says.
+            // The path gets a new socket, with this bind line's owner and mode.
             openUnix(listener, bind, path);
         }
         for (int i = 0; i < former.size(); i++) {
@@ -124,7 +118,7 @@ public final class Listeners {
         return onLoop(() -> unbound(bind, v6, transport));
     }
 
-    /** With the options of its line. On a platform thread. */
+    /** Creates an unbound socket with the options of its bind line. Call on a platform thread. */
     static ServerChannel unbound(Bind bind, boolean v6, Transport transport) throws IOException {
         return TcpSockets.open(
                 bind.options().namespace(),
@@ -132,7 +126,7 @@ public final class Listeners {
                 channel -> setInetOptions(channel, bind, v6));
     }
 
-    /** The caller's thread may be a virtual one, which can enter no namespace. */
+    /** Runs on an event loop, because the caller may be a virtual thread, which cannot enter a namespace. */
     private <T> T onLoop(Callable<T> opening) throws IOException {
         Future<T> opened = loops.getFirst().executor().submit(opening).awaitUninterruptibly();
         if (!opened.isSuccess()) {
@@ -168,15 +162,12 @@ public final class Listeners {
         file.setAccess(bind.access());
     }
 
-    /**
-     * Accepts on a copy of an inherited descriptor: the number itself stays open, so that a reload
-     * finds it again. Its socket must be bound and may already listen (manual 4.2 "bind").
-     */
+    /** Accepts on a duplicate of an inherited descriptor, so that the original stays open for a reload. The socket must be bound and may already be listening (manual 4.2 "bind"). */
     private void openInherited(Listener listener, Bind bind, int number) throws IOException {
         listenOn(listener, bind, Descriptors.dupCloseOnExec(number, LOWEST_COPY));
     }
 
-    /** Takes a bound socket over, also when it fails. */
+    /** Listens on a bound socket, taking ownership of it even on failure. */
     private void listenOn(Listener listener, Bind bind, int descriptor) throws IOException {
         try {
             if (!Descriptors.isListening(descriptor)) {
@@ -190,7 +181,7 @@ public final class Listeners {
         accept(listener, descriptor);
     }
 
-    /** Accepts from a listening socket that Netty did not open, and closes it in the end. */
+    /** Takes ownership of a listening socket that Netty did not open, and accepts from it. */
     private void accept(Listener listener, int descriptor) throws IOException {
         accept(listener, descriptor, loops.getFirst(), loops);
     }
@@ -231,7 +222,7 @@ public final class Listeners {
         }
     }
 
-    /** How many sockets a line has with epoll. */
+    /** Returns the number of sockets for a bind line with epoll. */
     static int shards(Bind bind, int loops) {
         int asked = bind.options().exclusive() ? 1 : bind.options().shards();
         return asked == 0 ? loops : Math.min(asked, loops);

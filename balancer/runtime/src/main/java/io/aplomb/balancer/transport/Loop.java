@@ -12,16 +12,12 @@ import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One event loop with what belongs to it alone: its number, clock and timers.
- *
- * <p>Everything but {@link #execute} is for the loop's own thread.
- */
+/** One event loop with its index, clock and timers. A round is one iteration of the loop. <p>Methods must be called on the loop's own thread unless they state otherwise. */
 public final class Loop {
 
     private static final long NS_PER_MS = 1_000_000;
 
-    /** A loop that does not get to a task in this time hangs, and whoever waits goes on without. */
+    /** A loop that does not run a task within this time is considered hung, and the caller stops waiting. */
     private static final long TASK_PATIENCE_MS = 1_000;
 
     private final int index;
@@ -32,7 +28,7 @@ public final class Loop {
     private final FlushQueue flushes;
     private final TimerWheel timers;
 
-    /** The one wake-up asked of the executor, and when it comes. */
+    /** The single wake-up scheduled on the executor. The next field is its time. */
     private @Nullable ScheduledFuture<?> pendingWake;
 
     private long wakeAtMs = Long.MAX_VALUE;
@@ -47,7 +43,7 @@ public final class Loop {
         this.timers = new TimerWheel(System.nanoTime() / NS_PER_MS);
     }
 
-    /** 0, 1, ... in the engine. */
+    /** Returns the loop's zero-based index in the engine. */
     public int index() {
         return index;
     }
@@ -72,15 +68,12 @@ public final class Loop {
         return allocator;
     }
 
-    /** An empty buffer of at least that many bytes, for what is sent in this round. */
+    /** Returns an empty buffer of at least this capacity, for data sent in this round. */
     public ByteBuf sendBuffer(int bytes) {
         return SpareBuffers.current().forWrite(allocator, bytes);
     }
 
-    /**
-     * Takes bytes that were read and are to be sent. A few are copied: that costs less than a new
-     * buffer for the next read.
-     */
+    /** Takes ownership of received bytes and returns them for sending. Small amounts are copied, which is cheaper than allocating a new buffer for the next read. */
     public ByteBuf compact(ByteBuf read) {
         if (read.readableBytes() > SpareBuffers.SMALL_BYTES) {
             return read;
@@ -90,28 +83,22 @@ public final class Loop {
         return copy;
     }
 
-    /**
-     * Runs a task when all events of this round are dealt with and their output is sent. What it
-     * writes itself could wait for the next event.
-     */
+    /** Runs a task after all events of this round are handled and their output is sent. Data that the task writes may be delayed until the next event. */
     public void afterRound(Runnable task) {
         round.last().add(task);
     }
 
-    /**
-     * Sends what was written there when all events of this round are dealt with. Who closes the
-     * channel before that flushes first.
-     */
+    /** Flushes the context after all events of this round are handled. A caller that closes the channel earlier must flush first. */
     public void flushSoon(ChannelHandlerContext context) {
         flushes.add(context);
     }
 
-    /** Monotonic nanoseconds, the same for all events of one round of the loop. */
+    /** Returns the monotonic time in nanoseconds, which is constant during one round. */
     public long nowNs() {
         return clock.nowNs();
     }
 
-    /** Monotonic milliseconds, the clock of {@link #arm}. */
+    /** Returns the monotonic time in milliseconds, the clock used by {@link #arm}. */
     public long nowMs() {
         return clock.nowNs() / NS_PER_MS;
     }
@@ -133,7 +120,7 @@ public final class Loop {
         }
     }
 
-    /** Arms a deadline from now on, or disarms it for a duration of 0, which means no limit. */
+    /** Arms a deadline relative to now. A duration of 0 means no limit and disarms it. */
     public void armIn(Deadline deadline, long durationMs) {
         if (durationMs > 0) {
             arm(deadline, nowMs() + durationMs);
@@ -146,23 +133,23 @@ public final class Loop {
         timers.disarm(deadline);
     }
 
-    /** How long until a deadline expires, in milliseconds; -1 when it is not armed. */
+    /** Returns the milliseconds until a deadline expires, or -1 if it is not armed. */
     public long leftMs(Deadline deadline) {
         return deadline.isArmed() ? Math.max(0, deadline.dueMs() - nowMs()) : -1;
     }
 
-    /** Disarms a deadline whose owner ends. */
+    /** Disarms a deadline and unlinks it from the wheel, when its owner is disposed of. */
     public void forget(Deadline deadline) {
         timers.remove(deadline);
     }
 
-    /** Runs a task on the loop and waits for its end. From any thread but a loop's. */
+    /** Runs a task on the loop and waits up to one second for it. Must not be called on an event loop. */
     public void run(Runnable task) {
         Future<?> done = executor.submit(task);
         boolean _ = done.awaitUninterruptibly(TASK_PATIENCE_MS);
     }
 
-    /** Registers a connection whose options and handlers are set; from any thread. */
+    /** Registers a connection whose options and handlers are set. Callable from any thread. */
     public void adopt(Channel connection) {
         ChannelFuture _ = executor.register(connection);
     }
@@ -186,12 +173,12 @@ public final class Loop {
         }
     }
 
-    /** How many tasks it was handed and has not got to. Any thread. */
+    /** Returns the number of queued tasks. Callable from any thread. */
     public int readyTasks() {
         return ((SingleThreadEventExecutor) executor).pendingTasks();
     }
 
-    /** The ready tasks and the timers that are set. Any thread, which may see an older count. */
+    /** Returns the number of queued tasks and timers. Callable from any thread, which may see a stale count. */
     public int tasks() {
         return readyTasks() + timers.size();
     }

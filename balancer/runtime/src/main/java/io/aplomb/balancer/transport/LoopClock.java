@@ -1,18 +1,12 @@
 package io.aplomb.balancer.transport;
 
-/**
- * The monotonic time of one loop, read once for each round of the loop: all events that one wait
- * brought happen at the same moment, as in HAProxy. A request asks for the time ten times, and the
- * kernel's clock is not free.
- *
- * <p>For the loop's own thread.
- */
+/** Cached monotonic time of one loop, read once per round. As in HAProxy, all events from one poll share a timestamp. A request reads the time about ten times, and the system clock has a cost. <p>Confined to one event loop. */
 final class LoopClock {
 
     private boolean known;
     private long nowNs;
 
-    /** Nanoseconds of {@link System#nanoTime}, at most one round of the loop old. */
+    /** Returns the value of {@link System#nanoTime} cached for this round. */
     long nowNs() {
         if (!known) {
             nowNs = System.nanoTime();

@@ -11,10 +11,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Makes the handlers of events of loops, each with a clock and a queue of flushes that follow its
- * rounds: wait, deal with all events, run tasks.
- */
+/** Factory for the I/O handlers of the event loops. It gives each a clock and a flush queue that follow its rounds: poll, handle all events, run tasks. */
 final class LoopRounds implements IoHandlerFactory {
 
     private final IoHandlerFactory handlers;
@@ -22,7 +19,7 @@ final class LoopRounds implements IoHandlerFactory {
     private final SocketBudget sockets;
     private final Map<ThreadAwareExecutor, Round> byLoop = new ConcurrentHashMap<>();
 
-    /** What one loop has for each of its rounds. */
+    /** Per-loop state used in every round. */
     record Round(
             LoopClock clock,
             FlushQueue flushes,
@@ -37,7 +34,7 @@ final class LoopRounds implements IoHandlerFactory {
             for (Runnable task = last.poll(); task != null; task = last.poll()) {
                 try {
                     task.run();
-                } catch (RuntimeException | Error bug) { // it must not end the loop
+                } catch (RuntimeException | Error bug) { // must not terminate the loop
                     Faults.report(bug);
                 }
             }
@@ -82,7 +79,7 @@ final class LoopRounds implements IoHandlerFactory {
         return round;
     }
 
-    /** {@code busy-polling}: has the kernel asked for events without waiting for any. */
+    /** Context for {@code busy-polling}, which polls the kernel without blocking. */
     private enum Busy implements IoHandlerContext {
         INSTANCE;
 
@@ -102,12 +99,12 @@ final class LoopRounds implements IoHandlerFactory {
         }
     }
 
-    /** A handler of events with its round. */
+    /** I/O handler that wraps each run of its delegate in a round. */
     private record Following(IoHandler events, Round round) implements IoHandler {
 
         @Override
         public int run(IoHandlerContext context) {
-            // What tasks wrote since the last round must not wait for the next event.
+            // Data that tasks wrote since the last round must not wait for the next event.
             round.end();
             round.registrations.commit();
             round.clock.beginRound();

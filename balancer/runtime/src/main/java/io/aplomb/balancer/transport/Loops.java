@@ -14,20 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The event loops of an engine and what they listen with. */
+/** The event loops of an engine and their shared resources. */
 public final class Loops {
 
     private static final long STOP_PATIENCE_MS = 2_000;
 
-    /**
-     * java.util.regex recurses for each repetition of a group, so for each octet of a head in
-     * {@code (a|b)*}. Only what is used takes memory.
-     */
+    /** java.util.regex recurses for each repetition of a group, so {@code (a|b)*} recurses for each byte of a head. Only the part of the stack that is used takes memory. */
     private static final long STACK_BYTES = 32L << 20;
 
     static {
-        // Netty names channels after a network card, which takes long to find and warns where there
-        // is none; nothing here uses these names.
+        // Netty derives channel ids from a MAC address, which is slow to find and logs a warning
+        // if there is none. The ids are not used here.
         if (System.getProperty("io.netty.machineId") == null) {
             System.setProperty("io.netty.machineId", "00:00:00:00:00:00:00:01");
         }
@@ -59,16 +56,12 @@ public final class Loops {
         listeners = new Listeners(transport, all);
     }
 
-    /**
-     * Starts loops.
-     *
-     * @param count 0 for one per processor
-     */
+    /** Starts the loops. @param count the number of loops; 0 for one per processor */
     public static Loops start(Transport transport, int count) {
         return start(transport, count, 0);
     }
 
-    /** The same with {@code tune.maxpollevents}, 0 for no limit. */
+    /** Starts the loops with a {@code tune.maxpollevents} limit, 0 for none. */
     public static Loops start(Transport transport, int count, int maxEvents) {
         return new Loops(
                 transport,
@@ -80,19 +73,19 @@ public final class Loops {
         return List.copyOf(all);
     }
 
-    /** Takes up what a configuration says of pipes and processors. From any thread but a loop's. */
+    /** Applies the pipe, run queue and CPU settings. Must not be called on an event loop. */
     public void configure(KernelTuning tuning, int maxConn) {
         pipes.configure(tuning, maxConn);
         all.forEach(loop -> loop.run(() -> loop.runQueue().configure(tuning.loops())));
         all.forEach(loop -> cpuMap.place(loop, tuning.cpuMap().get(loop.index() + 1)));
     }
 
-    /** {@code set profiling tasks}. From any thread but a loop's. */
+    /** Implements {@code set profiling tasks}. Must not be called on an event loop. */
     public void profile(LoopTuning.Profiling mode) {
         all.forEach(loop -> loop.run(() -> loop.runQueue().profile(mode)));
     }
 
-    /** What each loop has measured. From any thread but a loop's. */
+    /** Returns each loop's profile. Must not be called on an event loop. */
     public List<RunQueue.Profile> profiles() {
         return all.stream()
                 .map(
@@ -120,10 +113,7 @@ public final class Loops {
         return allocator;
     }
 
-    /**
-     * How many loops get to a task in time. From any thread but a loop's; waits no longer than the
-     * time.
-     */
+    /** Returns how many loops run a task within the time limit. Must not be called on an event loop. */
     public int answering(long limitMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         List<Future<?>> answers = new ArrayList<>();
@@ -138,7 +128,7 @@ public final class Loops {
         return count;
     }
 
-    /** Ends the loops and closes every connection. */
+    /** Stops the loops and closes all connections. */
     public void stop() {
         group.shutdownGracefully(0, STOP_PATIENCE_MS, TimeUnit.MILLISECONDS)
                 .awaitUninterruptibly(STOP_PATIENCE_MS);

@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses of this machine's interfaces. For any thread. */
+/** Cache of the addresses of this machine's interfaces. Thread-safe. */
 public final class MachineAddresses {
 
-    /** Listing them costs more than a request; a virtual IP that moves is seen this much later. */
+    /** Cache lifetime. Listing the addresses costs more than a request; a moved virtual IP is noticed up to this much later. */
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private record Listing(Set<IpAddress> addresses, long madeNs) {}

@@ -19,29 +19,20 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A TCP connection to be made as a server's line asks: from its namespace, interface, address and
- * ports, with its options, through its SOCKS proxy.
- *
- * @param client what {@code usesrc} takes from the session, null where there is nothing
- * @param speaksFirst whether bytes follow at once; only then may the handshake wait for them
- */
+/** Parameters of an outgoing TCP connection from a server line: namespace, interface, source address and ports, socket options and SOCKS proxy. @param client the session's address for {@code usesrc}, or null @param speaksFirst whether data follows immediately; only then may the handshake be deferred until the first write */
 public record Outbound(
         InetSocketAddress server,
         ConnectOptions options,
         EndpointSpec.@Nullable Inet client,
         boolean speaksFirst) {
 
-    /** Finds a free port 999 times in 1000 while a tenth of the range is free. */
+    /** Enough to find a free port with 99.9 % probability while a tenth of the range is free. */
     private static final int MAX_PORT_TRIES = 66;
 
-    /** A prime larger than any range: steps of it visit each port once. */
+    /** A prime larger than any port range, so that stepping by it visits each port once. */
     private static final int PORT_STRIDE = 100_003;
 
-    /**
-     * Begins to connect; on that loop. Which ports of a range are taken is asked of the kernel,
-     * which knows of all loops and of former processes too: it refuses such a port at once.
-     */
+    /** Starts connecting; call on the given loop. Finds a free source port by trial, because the kernel knows the ports of all loops and previous processes and rejects a used one immediately. */
     ChannelFuture connect(Transport transport, EventLoop loop, Consumer<Channel> configure)
             throws IOException {
         EndpointSpec.Inet socks = options.socks4();
@@ -102,7 +93,7 @@ public record Outbound(
         Source source = options.source();
         if (source != null) {
             TcpSockets.bindToDevice(channel, source.networkInterface());
-            // Both let one port serve several destinations.
+            // Both options let one source port be used for several destinations.
             config.setOption(ChannelOption.SO_REUSEADDR, true);
             config.setOption(TcpSockets.IP_BIND_ADDRESS_NO_PORT, 1);
         }

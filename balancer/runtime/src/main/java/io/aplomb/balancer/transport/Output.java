@@ -11,26 +11,18 @@ import io.netty.util.IllegalReferenceCountException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The output of one session's handler. On the channel's loop.
- *
- * <p>Most rounds have one small buffer for a connection, and the kernel takes it whole. Such a
- * buffer is held here and given to the socket at the end of the round, past Netty's pipeline and
- * queue. All else goes Netty's way: a second write, what the kernel leaves, an error, a pipeline
- * with another handler in front. So that nothing overtakes a held buffer, whatever else writes,
- * flushes or closes does it through {@link #context()}.
- */
+/** Output of one session's handler, with a fast path for small writes. Confined to the channel's event loop. <p>Most rounds produce one small buffer per connection, which the kernel accepts whole. That buffer is held here and written directly to the socket at the end of the round, bypassing Netty's pipeline and queue. Everything else goes through Netty: a second write, the rest of a partial write, errors, and pipelines with another handler in front. To preserve ordering, any other write, flush or close must use {@link #context()}. */
 public final class Output {
 
     private final ChannelHandlerContext context;
     private final Channel channel;
 
-    /** Null where the channel is no TCP socket of epoll. */
+    /** Null unless the channel is an epoll TCP socket. */
     private final @Nullable Socket socket;
 
     private @Nullable ByteBuf held;
 
-    /** Netty has got something that no flush was asked for yet. */
+    /** Whether data was written to Netty without a flush being scheduled. */
     private boolean unflushed;
 
     public Output(ChannelHandlerContext context) {
@@ -39,17 +31,17 @@ public final class Output {
         this.socket = channel instanceof EpollSocketChannel tcp ? (Socket) tcp.fd() : null;
     }
 
-    /** For its state and options; not to be written to. */
+    /** Returns the channel, for its state and options. Do not write to it. */
     public Channel channel() {
         return channel;
     }
 
-    /** Whether the handler has left the pipeline. */
+    /** Returns whether the handler has been removed from the pipeline. */
     public boolean isRemoved() {
         return context.isRemoved();
     }
 
-    /** The handler's place in the pipeline, which now has all that was written. */
+    /** Returns the handler's context, after writing any held buffer to it. */
     public ChannelHandlerContext context() {
         ByteBuf bytes = held;
         if (bytes != null) {
@@ -59,7 +51,7 @@ public final class Output {
         return context;
     }
 
-    /** Takes a message over. It is sent after {@link #flushSoon}, if not before. */
+    /** Writes a message and takes ownership of it. It is sent after {@link #flushSoon} at the latest. */
     public void write(Object message, Loop loop) {
         if (message instanceof ByteBuf bytes && mayHold(bytes)) {
             held = bytes;
@@ -79,7 +71,7 @@ public final class Output {
                 && context.pipeline().firstContext() == context;
     }
 
-    /** As {@link Loop#flushSoon}. */
+    /** Schedules a flush; see {@link Loop#flushSoon}. */
     public void flushSoon(Loop loop) {
         if (unflushed) {
             unflushed = false;
@@ -87,14 +79,14 @@ public final class Output {
         }
     }
 
-    /** Bytes that were written and still wait for the kernel or for flow control. */
+    /** Returns the number of written bytes still waiting for the kernel or for flow control. */
     public long unsentBytes() {
         ChannelOutboundBuffer queue = channel.unsafe().outboundBuffer();
         return (queue == null ? 0 : queue.totalPendingWriteBytes())
                 + (held == null ? 0 : held.readableBytes());
     }
 
-    /** The round is over. */
+    /** Sends the held buffer at the end of the round. */
     void send() {
         ByteBuf bytes = held;
         if (bytes != null && socket != null && nothingWaits() && sendsAll(socket, bytes)) {
@@ -117,7 +109,7 @@ public final class Output {
                             bytes.memoryAddress(), bytes.readerIndex(), bytes.writerIndex()));
             return !bytes.isReadable();
         } catch (IOException | IllegalReferenceCountException broken) {
-            return false; // Netty's attempt fails too, and tells the handler
+            return false; // Netty's own attempt fails too and notifies the handler
         }
     }
 }

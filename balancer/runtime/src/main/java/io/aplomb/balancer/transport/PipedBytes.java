@@ -6,10 +6,7 @@ import io.netty.util.AbstractReferenceCounted;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 
-/**
- * Bytes in a pipe, as a message in a channel's queue of writes: so they keep their place among
- * copied bytes, and before a shutdown or close. Releasing it gives the pipe back.
- */
+/** Outbound message for the bytes in a pipe. Queuing it keeps them in order with copied bytes, and ahead of a shutdown or close. Releasing it returns the pipe to the pool. */
 final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
 
     private final Pipes.Pool pool;
@@ -17,9 +14,7 @@ final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
     private final int socket;
     private final long countBytes;
 
-    /**
-     * @param socket the descriptor of the channel it is written to
-     */
+    /** Creates the message. @param socket the descriptor of the destination channel */
     PipedBytes(Pipes.Pool pool, SplicePipe pipe, int socket) {
         this.pool = pool;
         this.pipe = pipe;
@@ -55,7 +50,7 @@ final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // Netty's former spelling, still abstract
+    @SuppressWarnings("deprecation") // Netty's old spelling, which is still abstract
     public long transfered() {
         return transferred();
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The pipes that a process splices through: their limit, size and figures. Any thread. */
+/** Limit, size and metrics of the pipes that the process uses for splicing. Thread-safe. */
 public final class Pipes {
 
     private static final Logger LOG = LoggerFactory.getLogger(Pipes.class);
@@ -75,11 +75,11 @@ public final class Pipes {
         }
     }
 
-    /** The idle pipes of one loop, for its own thread. */
+    /** Pool of one loop's idle pipes. Confined to that loop. */
     final class Pool {
         private final Deque<SplicePipe> idle = new ArrayDeque<>();
 
-        /** An empty pipe; null when the process may not have another. */
+        /** Returns an empty pipe, or null if no more can be opened. */
         @Nullable SplicePipe take() {
             SplicePipe pipe = idle.isEmpty() ? open() : idle.pop();
             if (pipe != null) {
@@ -88,7 +88,7 @@ public final class Pipes {
             return pipe;
         }
 
-        /** One that still holds bytes is closed: they must never reach another session. */
+        /** Returns a pipe to the pool. One that still holds bytes is closed, because they must never reach another session. */
         void giveBack(SplicePipe pipe) {
             used.decrement();
             if (pipe.heldBytes() == 0 && idle.size() < MAX_IDLE_PER_LOOP && open.get() <= limit) {

@@ -19,30 +19,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stands between the channels of one loop and its epoll. For the loop's own thread.
- *
- * <ul>
- *   <li>What channels want to hear of is told to the kernel once, before the loop waits: Netty
- *       changes its mind twice for each accepted connection and four times for each one it makes.
- *   <li>A {@link Splicer}, or else {@link ShortReads}, gets a socket's input before Netty reads it.
- *   <li>Netty 4.2.18 takes a descriptor out of epoll when no event is wanted, and forgets that it
- *       did: the next wish fails with ENOENT and the connection is lost, with what was to be sent.
- *       Here such a descriptor stays, told of edges only: a level would report the peer's end
- *       without pause.
- *   <li>A socket that one read has emptied many times in a row is told of edges only, which spares
- *       the kernel a second look after each event. Netty counts on levels: as soon as it gets an
- *       event they are asked for again, and the kernel then reports all that is still so.
- * </ul>
- */
+/** Layer between the channels of one loop and its epoll instance. Confined to that loop. <ul> <li>It commits interest changes to the kernel once, before the loop polls. Netty changes them twice for each accepted connection and four times for each outgoing one. <li>It offers a socket's input to a {@link Splicer}, or else to {@link ShortReads}, before Netty reads it. <li>Netty 4.2.18 removes a descriptor from epoll when its interest set becomes empty, and forgets that it did. The next change then fails with ENOENT, which loses the connection and its pending output. This class keeps such a descriptor registered, edge-triggered, because level triggering would report the peer's close continuously. <li>It switches a socket to edge triggering once single reads have drained it many times in a row, which saves the kernel a second check after each event. Netty relies on level triggering, so that is restored as soon as Netty gets an event, and the kernel then reports all conditions that still hold. </ul> */
 final class Registrations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registrations.class);
 
-    /** A change of mode is a system call, and costs what edges save on some eight events. */
+    /** Changing the mode is a system call, which costs as much as edge triggering saves on about eight events. */
     private static final int SHORT_READS_BEFORE_EDGES = 16;
 
-    /** Each at most once. */
+    /** Entries with uncommitted changes, each at most once. */
     private final Deque<Entry> changed = new ArrayDeque<>();
 
     private final IntObjectMap<Splicer> splicers = new IntObjectHashMap<>();
@@ -64,21 +49,21 @@ final class Registrations {
         return fromEpoll.entry;
     }
 
-    /** Offers the input of a registered descriptor to a splicer, until either is over. */
+    /** Offers a registered descriptor's input to a splicer until either of them ends. */
     void divert(int descriptor, Splicer splicer) {
         splicers.put(descriptor, splicer);
     }
 
-    /** Tells the kernel what has changed. */
+    /** Commits the interest changes to the kernel. */
     void commit() {
         for (Entry entry = changed.poll(); entry != null; entry = changed.poll()) {
             entry.commit();
         }
     }
 
-    /** The way from a channel to epoll. Netty's constants of epoll load only where that works. */
+    /** Registration that relays a channel's interest changes to epoll. Netty's epoll constants live here because they load only where epoll is available. */
     private final class Entry implements IoRegistration {
-        /** With EPOLLPRI: a read stops short at urgent data, though more may wait behind it. */
+        /** Includes EPOLLPRI, because a read stops at urgent data even if more data follows. */
         private static final EpollIoOps EDGES = EpollIoOps.EPOLLET.with(EpollIoOps.valueOf(0x2));
 
         private final IoRegistration registration;
@@ -108,7 +93,7 @@ final class Registrations {
             }
         }
 
-        /** An event is dealt with, by a read that has emptied the socket or in another way. */
+        /** Records a handled event, and whether a single read drained the socket. */
         void handled(boolean emptied) {
             boolean before = wantsEdges();
             shortReads = emptied ? Math.min(shortReads + 1, SHORT_READS_BEFORE_EDGES) : 0;
@@ -155,13 +140,13 @@ final class Registrations {
         }
     }
 
-    /** The way from epoll to a channel. */
-    @SuppressWarnings("try") // Netty's signature of close
+    /** Handle that relays epoll events to a channel. */
+    @SuppressWarnings("try") // required by Netty's signature of close
     private final class Events implements EpollIoHandle {
         private final EpollIoHandle channel;
         private final @Nullable ShortReads reads;
 
-        @SuppressWarnings("NullAway.Init") // made with it, before any event
+        @SuppressWarnings("NullAway.Init") // set right after construction, before any event
         private Entry entry;
 
         Events(EpollIoHandle channel) {
@@ -208,7 +193,8 @@ final class Registrations {
             if (!readable || !splicer.forward()) {
                 channel.handle(registration, event);
             } else if (ready.contains(EpollIoOps.EPOLLOUT) && registration.isValid()) {
-                // The end of the input, if it has come too, is a level: it is reported again.
+                // End of input is level-triggered, so it will be reported again if it has also
+                // arrived.
                 channel.handle(registration, (EpollIoEvent) () -> EpollIoOps.EPOLLOUT);
             }
         }
@@ -221,7 +207,8 @@ final class Registrations {
         @Override
         public void registered() {
             sockets.opened();
-            queue.forget(fd().intValue()); // the number may have been another socket's
+            // the descriptor number may have belonged to another socket
+            queue.forget(fd().intValue());
             channel.registered();
         }
 

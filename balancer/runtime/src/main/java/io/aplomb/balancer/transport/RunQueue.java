@@ -17,22 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The events of one round, held back to be sorted by urgency, run in batches and timed. Every event
- * runs in its round, so none starves. Unless a configuration asks for one of the three the queue is
- * inactive, and events go past it.
- *
- * <p>For the loop's own thread.
- */
+/** Queue that defers the events of one round in order to sort them by priority, run them in batches and time them. Every event runs in its own round, so none starves. Unless the configuration enables one of these three features, the queue is inactive and events bypass it. <p>Confined to one event loop. */
 public final class RunQueue {
     private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
 
-    // Manual 3.2 "profiling.tasks": when "auto" begins and ends, and over how many rounds.
+    // Manual 3.2 "profiling.tasks": the thresholds at which "auto" turns on and off, and the
+    // averaging window.
     private static final long SLOW_ROUND_NS = 1_000_000;
     private static final long FAST_ROUND_NS = 990_000;
     private static final int AVERAGED_ROUNDS = 1_024;
 
-    /** Behind every value of {@code nice}. */
+    /** Rank offset that sorts after every {@code nice} value. */
     private static final int BULK_RANK = 4_096;
 
     private final Runnable flush;
@@ -47,12 +42,12 @@ public final class RunQueue {
     private boolean measuring;
     private long averageRoundNs;
 
-    /** Whom the event at hand is charged to, and how long it waited; null between timed events. */
+    /** The owner of the current timed event, or null between events. The next field is that event's queueing delay. */
     private @Nullable Owner running;
 
     private long waitedNs;
 
-    /** Whose events they are. */
+    /** Source of an event. */
     public enum Kind {
         CLIENT_IO,
         SERVER_IO,
@@ -60,20 +55,18 @@ public final class RunQueue {
         OTHER_IO
     }
 
-    /** The events of one kind since profiling was switched on. */
+    /** Totals for one kind of event since profiling was enabled. */
     public record Total(Kind kind, long calls, long cpuNs, long latencyNs) {}
 
-    /** What one loop has measured, and whether it does so now. */
+    /** Measurements of one loop, and whether it is currently measuring. */
     public record Profile(Profiling mode, boolean measuring, List<Total> totals) {}
 
     private record Owner(Kind kind, Task task) {}
 
-    /** The lower its rank, the sooner it runs. */
+    /** Queued event; lower ranks run first. */
     private record Event(Owner owner, int rank, Runnable work) {}
 
-    /**
-     * @param flush sends what events have written
-     */
+    /** Creates a queue. @param flush sends the data that events have written */
     RunQueue(Runnable flush, LongSupplier clockNs) {
         this.flush = flush;
         this.clockNs = clockNs;
@@ -84,7 +77,7 @@ public final class RunQueue {
         profile(wanted.profiling());
     }
 
-    /** Switching it on clears what was measured. */
+    /** Sets the profiling mode. Turning it on clears earlier measurements. */
     void profile(Profiling mode) {
         profiling = mode;
         measuring = mode == Profiling.ON;
@@ -113,7 +106,7 @@ public final class RunQueue {
         return tuning.busyPolling();
     }
 
-    /** A stream begins: the event at hand and those of its client's socket are its own. */
+    /** Creates the task of a new stream, and charges the current event and the client socket's events to it. */
     public Task begin(Channel client, int nice) {
         Task task = new Task(nice);
         assign(client, Kind.CLIENT_IO, task);
@@ -124,7 +117,7 @@ public final class RunQueue {
         return task;
     }
 
-    /** Gives a socket's events to a task. A stream of HTTP/2 has no socket to itself. */
+    /** Charges a socket's events to a task. Does nothing for an HTTP/2 stream, which has no socket of its own. */
     public void assign(Channel channel, Kind kind, @Nullable Task task) {
         if (task != null && channel instanceof UnixChannel socket && socket.isOpen()) {
             assign(socket.fd().intValue(), kind, task);
@@ -146,7 +139,7 @@ public final class RunQueue {
         ready.add(new Event(owner, owner.task.nice() + (last ? BULK_RANK : 0), work));
     }
 
-    /** Runs all that was added. What the urgent ones wrote is sent before the others run. */
+    /** Runs all queued events. The output of higher-priority events is flushed before the others run. */
     void run() {
         if (ready.isEmpty()) {
             return;
@@ -189,7 +182,7 @@ public final class RunQueue {
         running = null;
     }
 
-    /** As in Netty's own loop, nothing that one connection throws may end the thread. */
+    /** Runs an event. As in Netty's own loop, an exception from one connection must not terminate the thread. */
     private static void runGuarded(Event event) {
         try {
             event.work.run();

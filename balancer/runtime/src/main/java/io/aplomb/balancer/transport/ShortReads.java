@@ -12,11 +12,7 @@ import io.netty.channel.unix.Socket;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a readable TCP socket once and hands the bytes to its first handler, without Netty's loop
- * of reads. That is all that most events need; the end of the input, pauses and bulk stay Netty's.
- * On the channel's loop.
- */
+/** Fast path that reads a TCP socket once and passes the bytes to its first handler, bypassing Netty's read loop. That suffices for most events; Netty still handles end of input, paused reading and bulk transfers. Confined to the channel's event loop. */
 final class ShortReads {
 
     private final Channel channel;
@@ -26,7 +22,7 @@ final class ShortReads {
     private final SpareBuffers buffers = SpareBuffers.current();
     private final int bufferBytes;
 
-    /** The last read filled its buffer. */
+    /** Whether the last read filled its buffer. */
     private boolean bulk;
 
     private ShortReads(EpollSocketChannel channel, int bufferBytes) {
@@ -37,7 +33,7 @@ final class ShortReads {
         this.bufferBytes = bufferBytes;
     }
 
-    /** Null unless it is a TCP connection with the options of {@link Connections}. */
+    /** Returns an instance, or null unless the handle is a TCP connection configured by {@link Connections}. */
     static @Nullable ShortReads of(EpollIoHandle handle) {
         return handle instanceof Channel.Unsafe unsafe
                         && unsafe.voidPromise().channel() instanceof EpollSocketChannel channel
@@ -46,7 +42,7 @@ final class ShortReads {
                 : null;
     }
 
-    /** The socket is readable and nothing else; returns whether that is dealt with. */
+    /** Handles a plain read event. Returns false if Netty must still handle it. */
     boolean read() {
         if (!config.isAutoRead() || !socket.isOpen() || isBulk()) {
             return false;
@@ -55,7 +51,8 @@ final class ShortReads {
         try {
             bytes = buffers.forRead(config.getAllocator(), bufferBytes);
         } catch (OutOfMemoryError none) {
-            return false; // from here it would end the loop; Netty's read tells the handler
+            // thrown here, it would terminate the loop; Netty's read notifies the handler
+            return false;
         }
         int count = receive(bytes);
         if (count <= 0) {
@@ -67,7 +64,7 @@ final class ShortReads {
         return !bulk || !socket.isOpen();
     }
 
-    @SuppressWarnings("deprecation") // the only way to what Netty's reads have found
+    @SuppressWarnings("deprecation") // the only access to the size of Netty's recent reads
     private boolean isBulk() {
         bulk = bulk && channel.unsafe().recvBufAllocHandle().guess() > bufferBytes;
         return bulk;
@@ -79,7 +76,8 @@ final class ShortReads {
                     ? socket.recvAddress(bytes.memoryAddress(), 0, bufferBytes)
                     : 0;
         } catch (IOException broken) {
-            // A socket tells its error once: Netty's read will take it for an orderly end.
+            // A socket reports its error only once, so Netty's read would see a normal end of
+            // input.
             pipeline.fireExceptionCaught(broken);
             return 0;
         }
@@ -97,7 +95,7 @@ final class ShortReads {
                 handler.channelReadComplete(first);
                 return;
             }
-        } catch (Throwable fault) { // as a pipeline does it: one connection's fault is its own
+        } catch (Throwable fault) { // like a pipeline, confine the error to its connection
             pipeline.fireExceptionCaught(fault);
         }
         pipeline.fireChannelReadComplete();

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 
-/** {@code silent-drop} (manual 4.2): the end of a connection that its peer does not hear of. */
+/** Implementation of {@code silent-drop} (manual 4.2), which closes a connection without notifying the peer. */
 public final class SilentDrop {
     private static final IntegerUnixChannelOption TCP_QUICKACK =
             new IntegerUnixChannelOption("drop.TCP_QUICKACK", 6, 12);
@@ -18,9 +18,7 @@ public final class SilentDrop {
 
     private SilentDrop() {}
 
-    /**
-     * Makes the next close silent; a stream of HTTP/2 takes its connection with it. On its loop.
-     */
+    /** Makes the next close silent. For an HTTP/2 stream, also closes its connection. Call on the channel's loop. */
     public static void onClose(Channel channel) {
         Channel socket = Connections.socketOf(channel);
         if (socket != channel) {
@@ -33,10 +31,10 @@ public final class SilentDrop {
             return;
         }
         Connections.resetOnClose(channel);
-        // What stays unacknowledged would be sent again, and answered with a reset.
+        // The peer would retransmit unacknowledged data, which would trigger a reset.
         setToOne(channel, TCP_QUICKACK);
         if (!setToOne(channel, TCP_REPAIR)) {
-            // Without CAP_NET_ADMIN there is a reset, which the first router discards.
+            // Without CAP_NET_ADMIN a reset is sent; a TTL of 1 makes the first router discard it.
             setToOne(channel, IP_TTL);
             setToOne(channel, IPV6_UNICAST_HOPS);
         }

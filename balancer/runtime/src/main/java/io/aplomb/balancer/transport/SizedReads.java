@@ -5,15 +5,12 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 
-/**
- * How much one read takes: {@code tune.bufsize}, and while reads keep filling their buffer (a long
- * body on a fast link) up to four times that, to save system calls.
- */
+/** Read buffer sizing policy. It starts at {@code tune.bufsize} and grows up to four times that while reads fill the buffer, which saves system calls for a long body on a fast link. */
 final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
 
     private static final int MAX_GROWTH = 4;
 
-    /** Reads of one connection before others of the loop get their turn. */
+    /** Number of reads from one connection before yielding to the loop's other connections. */
     private static final int READS_PER_TURN = 4;
 
     private final int bufferBytes;

@@ -4,10 +4,7 @@ import io.aplomb.balancer.model.LoopTuning;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/**
- * Keeps idle server connections from taking the descriptors that clients need (manual 3.2
- * "tune.pool-low-fd-ratio", "tune.pool-high-fd-ratio"). Any thread.
- */
+/** File descriptor budget that keeps idle server connections from starving clients (manual 3.2 "tune.pool-low-fd-ratio", "tune.pool-high-fd-ratio"). Thread-safe. */
 public final class SocketBudget {
     private static final long UNBOUNDED = Long.MAX_VALUE;
     private static final int WHOLE_PERCENT = 100;
@@ -17,9 +14,7 @@ public final class SocketBudget {
     private volatile long high = UNBOUNDED;
     private volatile boolean shared = true;
 
-    /**
-     * @param descriptors that the process may have
-     */
+    /** Applies the settings. @param descriptors supplies the process's file descriptor limit */
     public void configure(LoopTuning tuning, LongSupplier descriptors) {
         shared = tuning.poolShared();
         low = share(tuning.poolLowPercent(), descriptors);
@@ -40,17 +35,17 @@ public final class SocketBudget {
         open.decrement();
     }
 
-    /** Whether a connection that has become idle may be kept. */
+    /** Returns whether a connection that has become idle may be kept. */
     public boolean allowsIdle() {
         return low == UNBOUNDED || open.sum() <= low;
     }
 
-    /** Whether loops take idle connections over from each other. */
+    /** Returns whether loops may take over each other's idle connections. */
     public boolean sharesIdle() {
         return shared;
     }
 
-    /** Whether an idle connection has to go for each new one. */
+    /** Returns whether an idle connection must be closed for each new one. */
     public boolean isShort() {
         return high != UNBOUNDED && open.sum() > high;
     }

@@ -22,35 +22,28 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Both ends of HAProxy's {@code _getsocks}, by which a new process gets the listening sockets of a
- * former one, and with them the connections that wait in the kernel. Blocks: not for event loops.
- *
- * <p>The answer is the number of sockets, then messages with descriptors, each acknowledged by a
- * number. For each socket a message has the names of its namespace and its interface, each after
- * its length in one octet, and four unused octets. Numbers have 32 bits in the machine's order.
- */
+/** Both ends of HAProxy's {@code _getsocks} protocol, which passes the listening sockets, with their backlogs, to a new process. Blocks, so it must not run on an event loop. <p>The response is the number of sockets, followed by messages with descriptors, each acknowledged with a number. For each socket, a message holds the namespace name and the interface name, each prefixed by a one-byte length, and four unused bytes. Numbers are 32 bits in native byte order. */
 public final class SocketTransfer {
 
-    /** The line that asks for them on a runtime socket. */
+    /** The runtime socket command that requests the sockets. */
     public static final String COMMAND = "_getsocks";
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketTransfer.class);
 
-    /** Descriptors in a message; every HAProxy has room for so many. */
+    /** Descriptors per message; every HAProxy version accepts this many. */
     private static final int BATCH = 252;
 
-    /** More than the names of a batch take. */
+    /** Receive buffer size, larger than the names of one batch. */
     private static final int MESSAGE_BYTES = 128 * 1024;
 
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Above standard input, output and error. */
+    /** Lowest descriptor number for duplicates, above standard input, output and error. */
     private static final int LOWEST_COPY = 3;
 
     private SocketTransfer() {}
 
-    /** Asks the process behind a {@code stats socket} with {@code expose-fd listeners}. */
+    /** Fetches the sockets of the process behind a {@code stats socket} with {@code expose-fd listeners}. */
     public static InheritedSockets fetch(Path runtimeSocket) throws IOException {
         if (!Epoll.isAvailable()) {
             throw new IOException("a socket opened elsewhere needs epoll");
@@ -60,7 +53,7 @@ public final class SocketTransfer {
         try {
             if (!Files.exists(runtimeSocket)
                     || !socket.connect(new DomainSocketAddress(runtimeSocket.toString()))) {
-                throw new IOException("nobody listens there");
+                throw new IOException("no process is listening on that socket");
             }
             receiveAll(socket.intValue(), received);
             return new InheritedSockets(received);
@@ -86,7 +79,7 @@ public final class SocketTransfer {
                     receive(
                             socket,
                             MESSAGE_BYTES,
-                            received); // the sockets tell their names themselves
+                            received); // ignored: the names are read from the sockets
             if (received.size() == before) {
                 throw new IOException("the answer ends after " + before + " sockets");
             }
@@ -96,7 +89,7 @@ public final class SocketTransfer {
         }
     }
 
-    /** Answers the command, then closes the descriptors that were to be sent. */
+    /** Responds to the command, then closes the given descriptors. */
     public static void send(int socket, List<Integer> listening) throws IOException {
         List<Integer> unasked = new ArrayList<>();
         try {
@@ -142,7 +135,7 @@ public final class SocketTransfer {
                 .array();
     }
 
-    /** Descriptors of the sockets of listeners, which stay valid whatever becomes of those. */
+    /** Duplicates the descriptors of the listeners. The duplicates stay valid after the listeners close. */
     public static List<Integer> copies(List<Listener> listeners) throws IOException {
         List<Integer> copies = new ArrayList<>();
         try {
@@ -158,7 +151,7 @@ public final class SocketTransfer {
         }
     }
 
-    /** The same of one channel that is open; does not block. */
+    /** Duplicates the descriptor of an open channel. Does not block. */
     public static int copy(Channel channel) throws IOException {
         if (!(channel instanceof UnixChannel unix)) {
             throw new IOException("passing sockets needs epoll");
@@ -166,7 +159,7 @@ public final class SocketTransfer {
         return Descriptors.dupCloseOnExec(unix.fd().intValue(), LOWEST_COPY);
     }
 
-    /** Closes descriptors; the sockets live on in whoever else has them. */
+    /** Closes descriptors. The sockets stay open for any other holder. */
     public static void closeAll(List<Integer> descriptors) {
         for (int descriptor : descriptors) {
             try {

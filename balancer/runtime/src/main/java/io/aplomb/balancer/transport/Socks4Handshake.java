@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/** Asks a SOCKS4 proxy to connect to a server, then leaves the pipeline. */
+/** Handler that asks a SOCKS4 proxy to connect to a server, then removes itself from the pipeline. */
 final class Socks4Handshake extends ChannelInboundHandlerAdapter {
 
     private static final int VERSION = 4;
@@ -19,7 +19,7 @@ final class Socks4Handshake extends ChannelInboundHandlerAdapter {
     private static final int GRANTED = 0x5A;
     private static final int REPLY_BYTES = 8;
 
-    /** The user that HAProxy names, on which a proxy's rules may depend. */
+    /** The user id that HAProxy sends, on which a SOCKS proxy's rules may depend. */
     private static final String USER = "HAProxy\0";
 
     private final ChannelPromise done;
@@ -30,11 +30,7 @@ final class Socks4Handshake extends ChannelInboundHandlerAdapter {
         this.done = done;
     }
 
-    /**
-     * @param toProxy the connection being made
-     * @param server an IPv4 address
-     * @return succeeds when the channel leads to the server
-     */
+    /** Runs the handshake once the proxy connection is established. @param toProxy the pending connection to the proxy @param server an IPv4 address @return a future that succeeds when the channel reaches the server */
     static ChannelFuture after(ChannelFuture toProxy, InetSocketAddress server) {
         Channel channel = toProxy.channel();
         ChannelPromise done = channel.newPromise();

@@ -5,17 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.FastThreadLocal;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The buffers that one loop uses again and again: one for reads, and one for each head that a round
- * writes. The pool hands out the buffer that has rested longest, through two queues; these are
- * still in the processor's cache.
- *
- * <p>Borrowers release them like any other buffer. One reference stays here, so a count of one
- * means that a buffer is free; one that is not free when its turn comes is left to its borrowers
- * for good.
- *
- * <p>For the loop's own thread.
- */
+/** Reusable buffers of one loop: one for reads, and one for each head written in a round. Netty's pool returns the least recently used buffer, through two queues, whereas these are still in the CPU cache. <p>Borrowers release them like any other buffer. This class keeps one reference, so a count of one means that a buffer is free. A buffer that is still in use when needed is left to its borrowers and replaced. <p>Confined to one event loop. */
 final class SpareBuffers {
 
     static final int SMALL_BYTES = 1024;
@@ -39,26 +29,24 @@ final class SpareBuffers {
     private final @Nullable ByteBuf[] kept = new ByteBuf[1 + MAX_SMALL];
     private int smallLent;
 
-    /** Those of the calling loop; they are released when its thread ends. */
+    /** Returns the calling loop's buffers, which are released when its thread ends. */
     static SpareBuffers current() {
         return OF_THREAD.get();
     }
 
-    /**
-     * An empty buffer of that capacity, for bytes that are mostly consumed before the next read.
-     */
+    /** Returns an empty buffer of this capacity, for data that is usually consumed before the next read. */
     ByteBuf forRead(ByteBufAllocator allocator, int bytes) {
         return lend(FOR_READS, allocator, bytes);
     }
 
-    /** An empty buffer of at least that capacity, for bytes that are sent in this round. */
+    /** Returns an empty buffer of at least this capacity, for data sent in this round. */
     ByteBuf forWrite(ByteBufAllocator allocator, int bytes) {
         return bytes <= SMALL_BYTES && smallLent < MAX_SMALL
                 ? lend(++smallLent, allocator, SMALL_BYTES)
                 : allocator.ioBuffer(bytes);
     }
 
-    /** What the last round wrote has gone to the kernel. */
+    /** Makes the write buffers available again, since the last round's output has been flushed. */
     void beginRound() {
         smallLent = 0;
     }

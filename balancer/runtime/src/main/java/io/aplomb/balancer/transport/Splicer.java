@@ -8,31 +8,26 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.Objects;
 
-/**
- * Forwards one direction of a session inside the kernel. Whatever it does not take (the end of the
- * input, errors, bytes for which there is no pipe) Netty reads as usual. While a pipe waits for the
- * receiver, the receiver's channel is not writable: so a direction holds one pipe at most, and back
- * pressure is that of copied bytes. On the loop of both channels.
- */
+/** Forwarder of one direction of a session inside the kernel. Netty reads whatever it does not handle: end of input, errors, and data for which no pipe is available. While a pipe waits for the receiver, the receiver's channel is not writable. A direction therefore holds at most one pipe, and back pressure works as for copied data. Confined to the event loop of both channels. */
 public final class Splicer {
 
-    /** Our bit among a channel's reasons not to be writable; Netty's shapers have 1 to 3. */
+    /** Index of the user-defined writability flag; Netty's traffic shapers use 1 to 3. */
     private static final int PIPE_WAITS = 4;
 
-    /** The session whose bytes they are. */
+    /** The session that the bytes belong to. */
     public interface Owner {
-        /** Whether the next bytes may pass unseen: none that came before them is held back. */
+        /** Returns whether the next bytes may be forwarded uninspected, with no earlier bytes still buffered. */
         boolean maySplice();
 
-        /** Bytes were forwarded; 0 when the receiver is not writable, and reading has to pause. */
+        /** Reports forwarded bytes; 0 means that the receiver is not writable and reading must pause. */
         void spliced(int bytes);
 
-        /** How many of the next bytes may pass so; asked after {@link #maySplice}. */
+        /** Returns the maximum number of bytes to splice next. Called after {@link #maySplice}. */
         default long mostBytes() {
             return Long.MAX_VALUE;
         }
 
-        /** Whether it will never splice again, though the connection may go on. */
+        /** Returns whether splicing has ended permanently, even if the connection continues. */
         default boolean isOver() {
             return false;
         }
@@ -52,7 +47,7 @@ public final class Splicer {
         this.owner = owner;
     }
 
-    /** Splices until {@code from} closes or the owner is over, if both are TCP sockets. */
+    /** Splices until {@code from} closes or the owner ends splicing. Does nothing unless both channels are TCP sockets. */
     public static void start(Loop loop, Channel from, Output to, Owner owner) {
         if (isTcp(from) && isTcp(to.channel())) {
             loop.round()
@@ -67,7 +62,7 @@ public final class Splicer {
         return channel instanceof EpollSocketChannel && channel.isActive();
     }
 
-    /** Whether no handler but the session's wants to see the bytes, as that of TLS does. */
+    /** Returns whether the session's handler is the only one, so that no other, such as TLS, needs the bytes. */
     private static boolean isBare(Channel channel) {
         return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
     }
@@ -76,7 +71,7 @@ public final class Splicer {
         return owner.isOver();
     }
 
-    /** The socket is readable; returns whether that is dealt with. */
+    /** Handles a read event. Returns false if Netty must handle it instead. */
     boolean forward() {
         if (!isBare(from) || !isBare(to) || !owner.maySplice()) {
             return false;
@@ -93,7 +88,8 @@ public final class Splicer {
         try {
             bytes = pipe.fill(Addresses.descriptorOf(from), owner.mostBytes());
         } catch (SystemCallException broken) {
-            // A socket tells its error once: a read after this would take it for an orderly end.
+            // A socket reports its error only once, so a later read would see a normal end of
+            // input.
             pool.giveBack(pipe);
             from.pipeline().fireExceptionCaught(broken);
             return true;

@@ -2,9 +2,9 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.expr.facts.TaskFacts;
 
-/** The work of one stream as the {@link RunQueue} knows it. For its loop's thread. */
+/** Priority and CPU accounting of one stream in the {@link RunQueue}. Confined to one event loop. */
 public final class Task implements TaskFacts {
-    /** More than a request with a small body and a small response has. */
+    /** More events than a request with a small body and a small response causes. */
     static final int BULK_EVENTS = 8;
 
     private long events;
@@ -21,7 +21,7 @@ public final class Task implements TaskFacts {
         return nice;
     }
 
-    /** Counts from the next round on; the lower, the sooner. */
+    /** Sets the priority from the next round on; lower values run first. */
     public void nice(int value) {
         nice = value;
     }
@@ -30,7 +30,7 @@ public final class Task implements TaskFacts {
         events++;
     }
 
-    /** Whether it has turned out to be a long transfer. */
+    /** Returns whether the stream has turned out to be a long transfer. */
     boolean isBulk() {
         return events > BULK_EVENTS;
     }

@@ -27,10 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Options of TCP sockets by Linux's numbers (socket(7), ip(7), tcp(7)). What the kernel refuses is
- * a {@link ChannelException}; without epoll only those that the JDK knows are set.
- */
+/** TCP socket options, using Linux's option numbers (socket(7), ip(7), tcp(7)). An option that the kernel rejects causes a {@link ChannelException}. Without epoll, only the options that the JDK supports are set. */
 public final class TcpSockets {
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpSockets.class);
@@ -58,7 +55,7 @@ public final class TcpSockets {
 
     private TcpSockets() {}
 
-    /** Gives a client's connection the options of its bind line; it is served in any case. */
+    /** Applies a bind line's options to a client connection. Failures are ignored. */
     public static void accepted(Channel channel, Bind bind) {
         try {
             apply(channel, bind.options().socket());
@@ -71,17 +68,14 @@ public final class TcpSockets {
         }
     }
 
-    /** For a client that may hold the rest of its request back until then (Nagle's algorithm). */
+    /** Sends an ACK immediately, for a client that may be holding back the rest of its request (Nagle's algorithm). */
     public static void acknowledgeNow(Channel channel) {
         if (channel instanceof EpollSocketChannel && channel.isOpen()) {
             channel.config().setOption(TCP_QUICKACK, 1);
         }
     }
 
-    /**
-     * Sends what was written before a close. In clear the FIN goes in the same packet as the last
-     * bytes: two calls cost less than a packet and its acknowledgement.
-     */
+    /** Flushes before a close. Without TLS, the FIN shares a packet with the last bytes, because two system calls cost less than a packet and its acknowledgement. */
     public static ChannelFuture flushLast(ChannelHandlerContext ctx) {
         if (!(ctx.channel() instanceof EpollSocketChannel channel)
                 || !channel.isActive()
@@ -92,7 +86,7 @@ public final class TcpSockets {
         return ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> sendFin(channel));
     }
 
-    /** Not left to the close, which drops what is corked when it finds unread input. */
+    /** Sends the FIN explicitly, because close drops corked data if there is unread input. */
     private static void sendFin(EpollSocketChannel channel) {
         try {
             ((Socket) channel.fd()).shutdown(false, true);
@@ -117,7 +111,7 @@ public final class TcpSockets {
         setIfGiven(channel, ChannelOption.SO_SNDBUF, options.sendBufferBytes());
     }
 
-    /** The options of a listening socket that is not bound yet. */
+    /** Sets the options of a listening socket before it is bound. */
     static void listening(Channel channel, Bind bind, boolean v6) {
         if (v6) {
             channel.config().setOption(IPV6_V6ONLY, bind.v6Only() ? 1 : 0);
@@ -132,7 +126,7 @@ public final class TcpSockets {
         bindToDevice(channel, bind.networkInterface());
     }
 
-    /** Without the right to intercept, it can still wait for a virtual IP that is elsewhere now. */
+    /** Allows binding a non-local address. Without the privilege for transparent mode, IP_FREEBIND still allows a virtual IP that another node currently holds. */
     private static void allowForeignAddress(Channel channel) {
         try {
             channel.config().setOption(EpollChannelOption.IP_TRANSPARENT, true);
@@ -155,12 +149,7 @@ public final class TcpSockets {
         }
     }
 
-    /**
-     * Makes a socket and sets its options; nothing stays open when that fails. On a platform
-     * thread.
-     *
-     * @param namespace null for the thread's own
-     */
+    /** Creates a socket and sets its options, closing it on failure. Call on a platform thread. @param namespace the network namespace, or null for the thread's own */
     static <C extends Channel> C open(
             @Nullable String namespace, Supplier<C> maker, Consumer<C> options) throws IOException {
         C channel = null;

@@ -2,24 +2,12 @@ package io.aplomb.balancer.transport;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The deadlines of one event loop: a hashed timing wheel (Varghese and Lauck, "Hashed and
- * Hierarchical Timing Wheels", scheme 6) made for deadlines that nearly always move before they
- * expire.
- *
- * <p><b>Laziness.</b> Moving a deadline later, or disarming it, only writes its due time. Its place
- * in the wheel is corrected when the wheel comes to it, so a busy connection costs one visit per
- * turn of the wheel, not one per request. Only a move to an earlier slot relinks.
- *
- * <p><b>Precision.</b> A deadline expires at most {@value #TICK_MS} ms late, never early.
- *
- * <p>Confined to one thread, without a clock of its own: the caller passes monotonic milliseconds.
- */
+/** Hashed timing wheel for the deadlines of one event loop (Varghese and Lauck, "Hashed and Hierarchical Timing Wheels", scheme 6), optimized for deadlines that almost always move before they expire. <p><b>Laziness.</b> Postponing or disarming a deadline only writes its due time. The wheel corrects its slot on reaching it, so a busy connection costs one visit per revolution rather than one per request. Only a move to an earlier slot relinks it. <p><b>Precision.</b> A deadline expires at most {@value #TICK_MS} ms late, and never early. <p>Not thread-safe. It has no clock; the caller passes monotonic milliseconds. */
 public final class TimerWheel {
 
     static final int TICK_MS = 8;
 
-    /** One turn is about eight seconds; later deadlines are looked at once per turn. */
+    /** One revolution is about eight seconds; later deadlines are revisited once per revolution. */
     private static final int SLOTS = 1024;
 
     private static final int WORD_BITS = 64;
@@ -27,23 +15,17 @@ public final class TimerWheel {
     private final @Nullable Deadline[] slots = new Deadline[SLOTS];
     private final long[] occupied = new long[SLOTS / WORD_BITS];
 
-    /** The last tick whose slot was worked off. */
+    /** The last tick whose slot was processed. */
     private long tick;
 
     private int size;
 
-    /**
-     * @param nowMs where time starts
-     */
+    /** Creates a wheel. @param nowMs the current time */
     public TimerWheel(long nowMs) {
         tick = tickAtOrBefore(nowMs);
     }
 
-    /**
-     * Arms or moves a deadline.
-     *
-     * @param dueMs when it expires; in the past means at the next tick
-     */
+    /** Arms or moves a deadline. @param dueMs the expiry time; a past time expires at the next tick */
     public void set(Deadline deadline, long dueMs) {
         deadline.dueMs = dueMs;
         if (deadline.slot >= 0) {
@@ -55,12 +37,12 @@ public final class TimerWheel {
         place(deadline);
     }
 
-    /** Makes it not expire; it may stay linked for up to one turn. */
+    /** Disarms a deadline. It may stay linked for up to one revolution. */
     public void disarm(Deadline deadline) {
         deadline.dueMs = Deadline.NEVER;
     }
 
-    /** Disarms it and forgets the object at once. */
+    /** Disarms a deadline and unlinks it immediately. */
     public void remove(Deadline deadline) {
         deadline.dueMs = Deadline.NEVER;
         if (deadline.slot >= 0) {
@@ -68,11 +50,11 @@ public final class TimerWheel {
         }
     }
 
-    /** Expires what is due. */
+    /** Expires all deadlines that are due. */
     public void advance(long nowMs) {
         long target = tickAtOrBefore(nowMs);
         if (target - tick > SLOTS) {
-            // The loop was held up for more than a turn: every slot is worked off once.
+            // The loop stalled for more than one revolution, so process every slot once.
             tick = target - SLOTS;
         }
         while (tick < target) {
@@ -81,7 +63,7 @@ public final class TimerWheel {
         }
     }
 
-    /** When {@link #advance} has something to look at next; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #advance} next has work, or {@link Long#MAX_VALUE} if the wheel is empty. */
     public long nextWakeMs() {
         int start = (int) ((tick + 1) & (SLOTS - 1));
         int word = start / WORD_BITS;
@@ -98,7 +80,7 @@ public final class TimerWheel {
         return Long.MAX_VALUE;
     }
 
-    /** How many deadlines are in the wheel, disarmed ones included. */
+    /** Returns the number of linked deadlines, including disarmed ones. */
     int size() {
         return size;
     }

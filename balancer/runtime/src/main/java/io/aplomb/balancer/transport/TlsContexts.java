@@ -7,13 +7,10 @@ import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the TLS end of a connection. One object serves one configuration; certificates are loaded
- * when it is made. Called on event loops, so it must not block.
- */
+/** Factory for the TLS handlers of one configuration, with its certificates already loaded. Called on event loops, so it must not block. */
 public interface TlsContexts {
 
-    /** For configurations without TLS; asking it for a handler is a bug. */
+    /** Instance for configurations without TLS. Requesting a handler from it is a bug. */
     TlsContexts NONE =
             new TlsContexts() {
                 @Override
@@ -31,34 +28,20 @@ public interface TlsContexts {
                 }
             };
 
-    /**
-     * The server side of a connection accepted on a {@code bind ... ssl} line. An {@link
-     * SslHandler} takes its place when the client has said which name it wants.
-     */
+    /** Returns the server-side handler for a connection accepted on a {@code bind ... ssl} line. An {@link SslHandler} replaces it once the client's SNI is known. */
     ChannelHandler acceptedOn(Bind bind);
 
-    /**
-     * Whether a {@code bind ... ssl} line asks of clients just what one of a former configuration
-     * has asked of all it let in.
-     */
+    /** Returns whether a {@code bind ... ssl} line places the same requirements on clients as a line of a previous configuration did on all clients it admitted. */
     default boolean admitsAs(Bind bind, TlsContexts former, Bind formerBind) {
         return false;
     }
 
-    /**
-     * Whether servers are verified against just what a former configuration has verified all of
-     * them against.
-     */
+    /** Returns whether servers are verified against the same trust material that a previous configuration used for all of them. */
     default boolean verifiesAs(TlsClient settings, TlsContexts former) {
         return false;
     }
 
-    /**
-     * The client side of a connection to a {@code server ... ssl} with these settings.
-     *
-     * @param server its name and address: only its own former sessions are resumed
-     * @param serverName for the SNI extension, null for none
-     */
+    /** Returns the client-side handler for a {@code server ... ssl} line. @param server the server's name and address, which restrict session resumption to that server @param serverName the SNI name, or null */
     SslHandler connectingTo(
             TlsClient settings,
             ByteBufAllocator allocator,

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code filter trace} on one connection, between TLS and the protocol. On its loop. */
+/** Handler that implements {@code filter trace} on one connection, between TLS and the protocol handler. Confined to its event loop. */
 public final class Tracer extends ChannelDuplexHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Tracer.class);
@@ -28,7 +28,7 @@ public final class Tracer extends ChannelDuplexHandler {
         this.log = log;
     }
 
-    /** Puts those of a proxy in front of a connection's handler. */
+    /** Inserts a tracer for each trace filter of the proxy before the given handler. */
     public static void install(Proxy proxy, ChannelPipeline pipeline, ChannelHandler handler) {
         for (TraceFilter filter : proxy.rules().traces()) {
             pipeline.addBefore(

@@ -17,21 +17,19 @@ import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
-/** The system interface under the event loops. */
+/** I/O mechanism of the event loops. */
 public enum Transport {
-    /** Linux epoll through Netty's native library: all features. */
+    /** Linux epoll through Netty's native library, which supports all features. */
     EPOLL,
-    /** The JDK's selectors: one listening socket for all loops, no inherited descriptors. */
+    /** The JDK's selectors, with one listening socket for all loops and no inherited descriptors. */
     NIO;
 
-    /** The best one that this machine can run. */
+    /** Returns the best transport available on this machine. */
     public static Transport best() {
         return Epoll.isAvailable() ? EPOLL : NIO;
     }
 
-    /**
-     * @param maxEvents taken from the kernel in one round, 0 for no limit
-     */
+    /** Returns the I/O handler factory. @param maxEvents the maximum number of events per poll, or 0 for no limit */
     IoHandlerFactory ioHandlers(int maxEvents) {
         return switch (this) {
             case EPOLL ->

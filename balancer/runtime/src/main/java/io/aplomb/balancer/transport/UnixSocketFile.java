@@ -20,17 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The file of a listening unix socket. It is bound under a name of its own beside the wanted path
- * and gets that path in one step, so that clients find the former socket or this one and never
- * nothing, and so that whoever opens several sockets can still give up without a trace. For control
- * threads, one at a time.
- */
+/** File of a listening unix socket. The socket is bound to a temporary name and renamed atomically, so clients always find either the previous socket or this one. A caller that opens several sockets can also roll back cleanly. Not thread-safe. */
 final class UnixSocketFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnixSocketFile.class);
 
-    /** From the bit of "others may execute" up to "owner may read". */
+    /** Permissions indexed by mode bit, from "others execute" to "owner read". */
     private static final PosixFilePermission[] BY_BIT = {
         PosixFilePermission.OTHERS_EXECUTE,
         PosixFilePermission.OTHERS_WRITE,
@@ -49,11 +44,7 @@ final class UnixSocketFile {
     private @Nullable Object identity;
     private boolean published;
 
-    /**
-     * Makes room for the name to bind.
-     *
-     * @throws IOException when a directory or a link has the path
-     */
+    /** Removes any stale temporary file. @throws IOException if the path is a directory or a symbolic link */
     UnixSocketFile(String path) throws IOException {
         this.path = Path.of(path);
         String beside = path + "." + ProcessHandle.current().pid();
@@ -71,20 +62,17 @@ final class UnixSocketFile {
         return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** What to bind. */
+    /** Returns the temporary path to bind. */
     String boundPath() {
         return bound.toString();
     }
 
-    /** Where clients find it once it is published. */
+    /** Returns the path at which clients find the published socket. */
     String path() {
         return path.toString();
     }
 
-    /**
-     * Returns a bound descriptor that does not listen yet: nobody gets in under the umask. Needs
-     * epoll.
-     */
+    /** Returns a bound descriptor that is not listening yet, so that no client can connect before the permissions are set. Requires epoll. */
     int bind(SocketAccess access) throws IOException {
         Socket socket = Socket.newSocketDomain();
         try {
@@ -97,7 +85,7 @@ final class UnixSocketFile {
         }
     }
 
-    /** After the bind: sets who may connect. */
+    /** Sets the owner and permissions of the bound file. */
     void setAccess(SocketAccess access) throws IOException {
         identity = attributes(bound).fileKey();
         if (access.uid() >= 0) {
@@ -139,7 +127,7 @@ final class UnixSocketFile {
         return permissions;
     }
 
-    /** Takes the path; the socket that had it can get it back by {@link #takeBack}. */
+    /** Renames the socket to its final path. {@link #takeBack} restores the previous socket. */
     void publish() throws IOException {
         displaceFile();
         keepFormer();
@@ -147,15 +135,12 @@ final class UnixSocketFile {
         published = true;
     }
 
-    /**
-     * {@code socat stdio PATH} makes a file where it finds no socket, so a script that asks while
-     * the proxy is down must not keep it from starting. HAProxy deletes the file.
-     */
+    /** Moves a regular file out of the way. {@code socat stdio PATH} creates one if there is no socket, and a script that runs while the proxy is down must not prevent it from starting. HAProxy deletes the file. */
     private void displaceFile() throws IOException {
         if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
             Path aside = Path.of(path + ".displaced");
             Files.move(path, aside, StandardCopyOption.REPLACE_EXISTING);
-            LOG.warn("{} was a file and no socket: it is now {}", path, aside);
+            LOG.warn("{} was a regular file, not a socket; moved it to {}", path, aside);
         }
     }
 
@@ -166,17 +151,18 @@ final class UnixSocketFile {
         } catch (NoSuchFileException none) {
             LOG.trace("{} is new", path);
         } catch (IOException | UnsupportedOperationException refused) {
-            // Another user's socket may not be linked (proc_sys_fs(5), protected_hardlinks).
-            LOG.debug("the former socket cannot be kept: {}", refused.toString());
+            // Linking another user's socket may be forbidden (proc_sys_fs(5),
+            // protected_hardlinks).
+            LOG.debug("cannot back up the previous socket: {}", refused.toString());
         }
     }
 
-    /** The path stays with this socket. */
+    /** Deletes the backup of the previous socket. */
     void settle() {
         delete(former);
     }
 
-    /** Undoes {@link #publish}, if it was done. */
+    /** Undoes {@link #publish}, if it was called. */
     void takeBack() {
         if (!published) {
             return;
@@ -189,12 +175,12 @@ final class UnixSocketFile {
         }
     }
 
-    /** Another process has the socket too, and may go on with this file: it is never removed. */
+    /** Prevents removal of the file, because another process shares the socket and may keep using it. */
     void leaveBehind() {
         identity = null;
     }
 
-    /** Removes the file unless the path has become another socket's. */
+    /** Removes the file, unless the path now belongs to another socket. */
     void remove() {
         delete(bound);
         try {
@@ -202,7 +188,7 @@ final class UnixSocketFile {
                 delete(path);
             }
         } catch (IOException gone) {
-            LOG.trace("{} is gone already", path);
+            LOG.trace("{} was already removed", path);
         }
     }
 

@@ -9,10 +9,7 @@ import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 
-/**
- * One of several exchanges on a socket, which its handlers see as a connection of its own. On the
- * socket's loop.
- */
+/** Channel for one of several exchanges multiplexed on a socket, which its handlers see as a separate connection. Confined to the socket's event loop. */
 public abstract class VirtualChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
 
@@ -26,22 +23,20 @@ public abstract class VirtualChannel extends AbstractChannel {
     private boolean open = true;
     private boolean paused;
 
-    /**
-     * @param socket becomes its {@link #parent}
-     */
+    /** Creates the channel. @param socket its {@link #parent} */
     protected VirtualChannel(Channel socket) {
         super(socket, socket.id());
         config.setAllocator(socket.alloc());
         config.setWriteBufferWaterMark(socket.config().getWriteBufferWaterMark());
     }
 
-    /** Its handler has stopped reading, or goes on. Not after the close. */
+    /** Called when the handler pauses or resumes reading. Not called after the channel has closed. */
     protected abstract void onPauseChanged();
 
-    /** Called once. */
+    /** Called once, when the channel closes. */
     protected abstract void onClosed();
 
-    /** Whether its handler wants no input for now. */
+    /** Returns whether the handler has paused reading. */
     protected final boolean isPaused() {
         return paused;
     }
@@ -73,7 +68,7 @@ public abstract class VirtualChannel extends AbstractChannel {
 
     @Override
     protected final void doBind(SocketAddress address) {
-        throw new IllegalStateException("it has the address of its socket");
+        throw new IllegalStateException("a virtual channel cannot be bound");
     }
 
     @Override
@@ -81,7 +76,7 @@ public abstract class VirtualChannel extends AbstractChannel {
         return new AbstractUnsafe() {
             @Override
             public void connect(SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-                promise.tryFailure(new IllegalStateException("connected already"));
+                promise.tryFailure(new IllegalStateException("already connected"));
             }
         };
     }

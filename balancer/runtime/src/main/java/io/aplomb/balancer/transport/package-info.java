@@ -1,9 +1,4 @@
-/**
- * Sockets and event loops: which transport, who listens where, and the timers of a loop.
- *
- * <p>Share-nothing: a connection lives and dies on the loop that accepted it, and the connections
- * to servers that it uses belong to the same loop.
- */
+/** Sockets and event loops: transports, listeners and timers. <p>The loops share nothing: a connection stays on the loop that accepted it, and the server connections that it uses belong to the same loop. */
 @NullMarked
 package io.aplomb.balancer.transport;
 

@@ -18,16 +18,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells a backend's {@link Safeguards} and its balancer how one request fares. Each attempt counts
- * for its server; only the last counts for the circuit breaker. On the stream's loop.
- */
+/** Reporter of one request's outcomes to its backend's {@link Safeguards} and load balancer. Every attempt counts for its server, but only the last counts for the circuit breaker. Confined to the stream's event loop. */
 final class Attempts {
     private static final double NS_PER_US = 1_000;
 
-    /**
-     * A failure counts as a slow answer, or a server that fails at once would attract everybody.
-     */
+    /** A failure counts as a slow response; otherwise a server that fails fast would attract all requests. */
     private static final double PENALTY_FACTOR = 4;
 
     private static final double MIN_PENALTY_US = 100_000;
@@ -40,7 +35,7 @@ final class Attempts {
     private final BackendLog log;
     private long permit = CircuitBreaker.NO_PERMIT;
 
-    /** The server of the attempt that has no result yet. */
+    /** The server of the attempt in progress. */
     private @Nullable ServerRuntime pending;
 
     private long begunNs;
@@ -53,7 +48,7 @@ final class Attempts {
         this.log = log;
     }
 
-    /** Null where nothing in the backend depends on results. */
+    /** Returns a reporter, or null if nothing in the backend depends on outcomes. */
     static @Nullable Attempts on(BackendRuntime backend, Loop loop, BackendLog log) {
         BackendPart part = backend.part();
         boolean wanted =
@@ -63,7 +58,7 @@ final class Attempts {
         return wanted ? new Attempts(loop, backend, log) : null;
     }
 
-    /** Whether the request may go to a server at all. */
+    /** Returns whether the circuit breaker allows the request. */
     boolean admit() {
         if (safeguards.breaker() != null) {
             permit = safeguards.breaker().admit(loop.nowMs());
@@ -81,7 +76,7 @@ final class Attempts {
         return true;
     }
 
-    /** Takes a retry from the budget; false when that is spent. */
+    /** Withdraws a retry from the budget. Returns false if the budget is exhausted. */
     boolean mayRetry() {
         RetryBudget budget = safeguards.budget();
         if (budget == null || budget.withdraw(loop.nowMs())) {
@@ -99,7 +94,7 @@ final class Attempts {
         begunNs = loop.nowNs();
     }
 
-    /** In TCP mode that is all there is to know. */
+    /** Records an established connection, which counts as success in TCP mode. */
     void connected() {
         if (!backend.isHttp()) {
             succeeded();
@@ -138,7 +133,7 @@ final class Attempts {
         permit = CircuitBreaker.NO_PERMIT;
     }
 
-    /** The attempt failed, unless it has its result already. */
+    /** Records a failure, unless the attempt already has a result. */
     void failed() {
         ServerRuntime server = pending;
         if (server == null) {
@@ -150,7 +145,8 @@ final class Attempts {
         double penaltyUs =
                 Math.clamp(PENALTY_FACTOR * time.value(), MIN_PENALTY_US, MAX_PENALTY_US);
         time.add(Math.max(elapsedUs(), penaltyUs), loop.nowMs());
-        // Its own backend's: the request may have waited through a reload.
+        // Use the server's own backend, because a reload may have happened while the request
+        // waited.
         Ejections ejections = server.backendRuntime().safeguards().ejections();
         if (ejections != null && ejections.failed(server, loop.nowMs(), log)) {
             count(Counter.EJECTIONS);
@@ -158,11 +154,7 @@ final class Attempts {
         }
     }
 
-    /**
-     * No further attempt follows.
-     *
-     * @param unreachable whether it ends because no server could be had
-     */
+    /** Records that no further attempt follows. @param unreachable whether the request ends because no server was reachable */
     void end(boolean unreachable) {
         CircuitBreaker breaker = safeguards.breaker();
         if (breaker == null || permit == CircuitBreaker.NO_PERMIT) {
@@ -177,7 +169,7 @@ final class Attempts {
         permit = CircuitBreaker.NO_PERMIT;
     }
 
-    /** Never zero, though the loop's clock stands still for a round. */
+    /** Returns the duration of the attempt, which is at least 1 although the loop's clock is constant within a round. */
     private double elapsedUs() {
         return Math.max(1, (loop.nowNs() - begunNs) / NS_PER_US);
     }

@@ -19,15 +19,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the bytes of a request that its backend's algorithm hashes (manual 4.2 "balance"). */
+/** Extraction of the request bytes that a backend's load balancing algorithm hashes (manual 4.2 "balance"). */
 public final class BalancingKey {
 
-    /** Names come from configurations, so there are few. */
+    /** Stays small, because the names come from configurations. */
     private static final Map<String, FieldName> FIELD_NAMES = new ConcurrentHashMap<>();
 
     private BalancingKey() {}
 
-    /** Sets the key, or none where the request has nothing to hash. */
+    /** Sets the hash key, unless the request has nothing to hash. */
     public static void fill(Balance balance, Stream stream, Wish wish) {
         Selection selection = wish.selection();
         HttpHead head = stream.requestHead();
@@ -113,7 +113,7 @@ public final class BalancingKey {
         }
         byte[] bytes = head.array();
         int offset = head.valueOffset(index);
-        // Of a list, the first value counts.
+        // Only the first element of a list is hashed.
         int length = ListValue.elements(head.value(index)).getFirst().stripTrailing().length();
         selection.key(
                 bytes,

@@ -30,7 +30,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Opens connections to servers on one loop. */
+/** Opens connections to servers. Confined to one event loop. */
 public final class Dialer {
 
     private final Loop loop;
@@ -41,12 +41,7 @@ public final class Dialer {
         this.connections = connections;
     }
 
-    /**
-     * Connects.
-     *
-     * @param stream whose addresses the connection may show or take over
-     * @return null when it failed at once and the handler was told
-     */
+    /** Starts connecting to a server. @param stream the stream whose addresses the connection may send or use as its source @return null if it failed immediately, after notifying the handler */
     public @Nullable Channel open(ServerRuntime server, Stream stream, ServerHandler handler) {
         try {
             SocketAddress remote = connections.address(targetOf(server, stream));
@@ -131,13 +126,13 @@ public final class Dialer {
         return Connections.connect(channel, remote);
     }
 
-    /** What {@code ws} says if the request is for a WebSocket, else null. */
+    /** Returns the protocol set by {@code ws} for a WebSocket request, otherwise null. */
     public static Server.@Nullable Protocol forcedProtocol(ServerRuntime server, Stream stream) {
         Server.Protocol forced = server.config().webSocket();
         return forced != null && Upgrades.isWebSocket(stream.requestBuffer()) ? forced : null;
     }
 
-    /** The address that {@code usesrc} takes from a stream; null for none. */
+    /** Returns the address that {@code usesrc} takes from a stream, or null. */
     private static EndpointSpec.@Nullable Inet shownSource(Server config, Stream stream) {
         ConnectOptions.Source source = config.connect().source();
         ConnectOptions.Foreign foreign = source == null ? null : source.foreign();
@@ -186,12 +181,12 @@ public final class Dialer {
         return tls.sni() == null ? null : tls.sni().evaluateText(stream);
     }
 
-    /** Whether it stands for the address the client, or a rule, asked for. */
+    /** Returns whether the address is a wildcard, which means the destination chosen by the client or a rule. */
     private static boolean isAny(@Nullable IpAddress address) {
         return address == null || (address.high() == 0 && address.low() == 0);
     }
 
-    /** Where to connect: ports and addresses that follow the client's are filled in. */
+    /** Returns the destination, filling in any address or port that follows the client's. */
     private static EndpointSpec targetOf(ServerRuntime server, Stream stream) {
         EndpointSpec endpoint = server.endpoint();
         if (!(endpoint instanceof EndpointSpec.Inet(IpAddress address, int port))) {
@@ -208,10 +203,7 @@ public final class Dialer {
         return new EndpointSpec.Inet(target, targetPort);
     }
 
-    /**
-     * What of a connection depends on the stream that opened it: connections are shared between
-     * streams with an equal key. Null when nothing does.
-     */
+    /** Returns a key for the connection properties that depend on the stream, or null if there are none. Streams with equal keys can share connections. */
     public static @Nullable String sharingKey(ServerRuntime server, Stream stream) {
         Server config = server.config();
         TlsClient tls = server.tls();
@@ -243,7 +235,7 @@ public final class Dialer {
                     .append('|')
                     .append(client.destinationPort())
                     .append('|');
-            // Such a header tells of the request, or of one of the clients of a unix socket.
+            // Such a header is specific to the request, or to one client of a unix socket.
             boolean ofRequest =
                     (client.source() == null && !greeting.details().isEmpty())
                             || !greeting.fields().isEmpty();
@@ -258,7 +250,7 @@ public final class Dialer {
         return key.append(targetOf(server, stream).text()).toString();
     }
 
-    /** A text for the log of why. */
+    /** Returns the reason for a failure, for the log. */
     public static String reason(Throwable cause) {
         return Addresses.systemWords(String.valueOf(cause.getMessage()));
     }

@@ -24,8 +24,9 @@ import io.aplomb.http.HttpHead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets one stream to a server: chooses it, waits in its queue, has it dialled, and tries again as
- * the manual says (4.2 {@code retries}, {@code option redispatch}, {@code timeout queue|connect}).
+ * State machine that connects one stream to a server: it selects the server, waits in a queue,
+ * connects and retries (manual 4.2 {@code retries}, {@code option redispatch}, {@code timeout
+ * queue|connect}).
  *
  * <pre>
  *  IDLE -> CHOOSING -> QUEUED ---> DIALLING -> CONNECTED -> IDLE
@@ -35,51 +36,48 @@ import org.jspecify.annotations.Nullable;
  *             +-----------+-----------+
  * </pre>
  *
- * <p>With {@code option hold} a stream for which no server is up, or accepts, is QUEUED or in
- * TURNAROUND for longer: see {@link Hold}.
+ * <p>With {@code option hold}, a stream stays QUEUED or in TURNAROUND longer while no server is up
+ * or accepting (see {@link Hold}).
  *
- * <p>One object per stream, reused; on the stream's loop only. Holds one slot of the server from
- * DIALLING until {@link #release}.
+ * <p>One reusable instance per stream, confined to the stream's event loop. It holds a server slot
+ * from DIALLING until {@link #release}.
  */
 public final class Dispatch {
 
-    /** HAProxy's pause before another try on the same server, unless connecting may take less. */
+    /** HAProxy's delay before retrying the same server, capped by the connect timeout. */
     private static final long TURNAROUND_MS = 1_000;
 
-    /** What the dispatch asks of the connection it works for. */
+    /** Callbacks to the exchange or session that needs the server. */
     public interface Owner {
-        /**
-         * Connects to the server, or takes an idle connection to it; then calls {@link
-         * Dispatch#connected} or {@link Dispatch#connectFailed}, possibly at once.
-         */
+        /** Connects to the server or reuses an idle connection, then calls {@link Dispatch#connected} or {@link Dispatch#connectFailed}, possibly synchronously. */
         void dial(ServerRuntime server);
 
-        /** Abandons the dial under way: its time is over. */
+        /** Abandons the connection attempt, which has timed out. */
         void abandonDial();
 
-        /** It is over; no slot is held. */
+        /** Reports that the dispatch has failed. No slot is held. */
         void unreachable(ErrorKind failure);
 
-        /** Most memory it may need while it waits for a server to come up, in bytes. */
+        /** Returns the maximum memory, in bytes, that the stream may hold while waiting for a server to come up. */
         long waitingBytes();
 
-        /** Sets the key the balancing algorithm of the backend needs. */
+        /** Sets the key that the backend's load balancing algorithm needs. */
         void fillKey(BackendRuntime backend, Wish wish);
     }
 
-    /** How far the way to the server is. */
+    /** Progress of the dispatch. */
     public enum State {
-        /** Not asked for a server, or the answer was given up. */
+        /** Not started, or released. */
         IDLE,
-        /** The balancer is asked. */
+        /** The load balancer is selecting a server. */
         CHOOSING,
-        /** Waiting for a slot of a server. */
+        /** Waiting for a server slot. */
         QUEUED,
-        /** The connection is being made. */
+        /** Connecting to the server. */
         DIALLING,
-        /** Pausing after a refusal. */
+        /** Pausing after a refused connection. */
         TURNAROUND,
-        /** There is a connection. */
+        /** Connected to the server. */
         CONNECTED
     }
 
@@ -104,7 +102,7 @@ public final class Dispatch {
     private @Nullable ServerRuntime previousServer;
     private boolean persistent;
 
-    /** Its client was admitted on former terms, and must not get to servers that are new. */
+    /** Whether the client was admitted under outdated settings and must not reach newly added servers. */
     private boolean confined;
 
     private int attempts;
@@ -122,7 +120,7 @@ public final class Dispatch {
         this.hold = new Hold(loop, stream);
     }
 
-    /** The slot in a queue; a new one after each that was used, as a late grant may still come. */
+    /** Entry in a queue. It is replaced after each use, because a late grant may still arrive. */
     private final class Place implements Waiter {
         @Override
         public void granted(ServerRuntime grantedServer, int position) {
@@ -135,9 +133,9 @@ public final class Dispatch {
         }
     }
 
-    /** Starts for a backend. */
+    /** Starts the dispatch to a backend. */
     public void begin(BackendRuntime target) {
-        Check.state(state == State.IDLE, "a dispatch is under way");
+        Check.state(state == State.IDLE, "a dispatch is already in progress");
         backend = target;
         BackendRuntime newer = target.successor();
         confined = newer != null && stream.entrance().isClosed() && newer.reachesBeyond(target);
@@ -155,32 +153,31 @@ public final class Dispatch {
         choose();
     }
 
-    /** The server whose slot is held, null when none is. */
+    /** Returns the server whose slot is held, or null. */
     public @Nullable ServerRuntime server() {
         return server;
     }
 
-    /** How far it is. */
     public State state() {
         return state;
     }
 
-    /** Time left in the present state, in milliseconds; -1 for no limit. */
+    /** Returns the time left in the current state in milliseconds, or -1 for no limit. */
     public long leftMs() {
         return loop.leftMs(deadline);
     }
 
-    /** How the request of a client that goes away now ends. */
+    /** Returns the error to record if the client disconnects now. */
     public ErrorKind abortedHere() {
         return phase() == Phase.QUEUE ? ErrorKind.QUEUE_ABORTED : ErrorKind.CONNECT_ABORTED;
     }
 
-    /** Where a client that goes away now leaves from (manual 8.5, second character). */
+    /** Returns the phase to log if the client disconnects now (manual 8.5, second character). */
     public Phase phase() {
         return state == State.QUEUED || state == State.CHOOSING ? Phase.QUEUE : Phase.CONNECT;
     }
 
-    /** Whether it works on getting a connection. */
+    /** Returns whether a connection is being acquired. */
     public boolean isUnderWay() {
         return state != State.IDLE && state != State.CONNECTED;
     }
@@ -198,7 +195,7 @@ public final class Dispatch {
         return confined ? null : backend().successor();
     }
 
-    /** Follows reloads: only the servers of the newest configuration are checked and steered. */
+    /** Switches to the newest backend after a reload, since only its servers receive health checks and commands. */
     private BackendRuntime newestBackend() {
         BackendRuntime next = successor();
         if (next != null) {
@@ -248,7 +245,7 @@ public final class Dispatch {
         }
     }
 
-    /** Whether it takes no other server than the one whose queue it has come to. */
+    /** Returns whether the stream must stay with the server in whose queue it waits. */
     private boolean isBound() {
         BackendPart part = backend().part();
         return stream.persistence().isForced()
@@ -265,7 +262,7 @@ public final class Dispatch {
         }
     }
 
-    /** A slot that a queue hands out was not chosen by the algorithm. */
+    /** Counts a load balancing decision. A slot granted by a queue is not one. */
     private void countChoice(ServerRuntime chosen) {
         if (!persistent) {
             chosen.counters().increment(loop.index(), Counter.LOAD_BALANCED);
@@ -285,7 +282,7 @@ public final class Dispatch {
         state = State.QUEUED;
         stream.server(given.server());
         if (successor() != null) {
-            backend().sendWaitersBack(); // a reload came between the choice and the queue
+            backend().sendWaitersBack(); // a reload happened between selection and queuing
         }
         if (hold.isInside()) {
             loop.armIn(deadline, Math.max(1, hold.leftMs()));
@@ -345,7 +342,7 @@ public final class Dispatch {
         dial();
     }
 
-    /** A redispatch that finds another server counts as one, else as a retry. */
+    /** Counts a redispatch if the server changed, otherwise a retry. */
     private void countChange(ServerRuntime before, ServerRuntime chosen) {
         if (before == chosen) {
             stream.countServer(Counter.RETRIES);
@@ -368,7 +365,7 @@ public final class Dispatch {
         owner.dial(target);
     }
 
-    /** The owner has a usable connection. */
+    /** Reports that the owner has a usable connection. */
     public void connected() {
         Check.state(state == State.DIALLING, "connected without a dial");
         loop.disarm(deadline);
@@ -381,21 +378,21 @@ public final class Dispatch {
         stream.timers().connectDone(loop.nowNs());
     }
 
-    /** The head of the server's final response has come. */
+    /** Reports the head of the server's final response. */
     public void answered(HttpHead response) {
         if (results != null) {
             results.answered(response);
         }
     }
 
-    /** The server gave no valid response; without effect after {@link #answered}. */
+    /** Reports that the server sent no valid response. Has no effect after {@link #answered}. */
     public void unanswered() {
         if (results != null) {
             results.failed();
         }
     }
 
-    /** Within {@code retries} and the retry budget, from which it takes one. */
+    /** Returns whether {@code retries} and the retry budget allow a retry, and withdraws it from the budget. */
     private boolean takeRetry() {
         return attempts < retries() && (results == null || results.mayRetry());
     }
@@ -407,7 +404,7 @@ public final class Dispatch {
         }
     }
 
-    /** The dial failed: retries, or ends with {@link Owner#unreachable}. */
+    /** Reports a failed connection attempt. Retries, or ends with {@link Owner#unreachable}. */
     public void connectFailed(ErrorKind failure) {
         Check.state(state == State.DIALLING, "failure without a dial");
         loop.disarm(deadline);
@@ -416,7 +413,7 @@ public final class Dispatch {
         unanswered();
         if (!backend().part().retryOn().contains(RetryCondition.CONN_FAILURE) || !takeRetry()) {
             if (hold.mayWait(owner.waitingBytes())) {
-                // The checks, if any, have not noticed yet that it is down.
+                // The health checks, if any, have not yet detected that the server is down.
                 stream.timers().forgetConnection();
                 leaveServer(failed);
                 turnAround();
@@ -429,12 +426,7 @@ public final class Dispatch {
         tryAgain(failed, failure == ErrorKind.CONNECT_FAILED);
     }
 
-    /**
-     * The connection is lost and the request may be sent once more ({@code retry-on}).
-     *
-     * @param leave lets go of the connection, before the next is asked for
-     * @return false, with nothing changed, when no retry is left
-     */
+    /** Sends the request again ({@code retry-on}). @param leave releases the current connection before the next is requested @return false, with nothing changed, if no retry remains */
     public boolean retryRequest(Runnable leave) {
         Check.state(state == State.CONNECTED, "retry without a connection");
         if (!takeRetry()) {
@@ -447,14 +439,7 @@ public final class Dispatch {
         return true;
     }
 
-    /**
-     * The server died before it answered a request that may safely be sent twice: sends it to
-     * another if there is one ({@code option hold}). A request that kills servers must not kill
-     * them all, so this is done no more often than {@code retries} says.
-     *
-     * @param leave as for {@link #retryRequest}
-     * @return false, with nothing changed, when that is reached
-     */
+    /** Resends a safely repeatable request after its server failed without responding, to another server if there is one ({@code option hold}). Limited by {@code retries}, so that a request that crashes servers cannot crash them all. @param leave as for {@link #retryRequest} @return false, with nothing changed, if the limit is reached */
     public boolean replay(Runnable leave) {
         Check.state(state == State.CONNECTED, "replay without a connection");
         if (replays >= retries()) {
@@ -469,10 +454,7 @@ public final class Dispatch {
         return true;
     }
 
-    /**
-     * An idle connection turned out to be dead before the server could have seen the request: dials
-     * the same server afresh, which counts as no retry.
-     */
+    /** Reconnects to the same server after a reused connection turned out to be dead before the server saw the request. Does not count as a retry. */
     public void dialAgain() {
         Check.state(state == State.CONNECTED, "dial again without a connection");
         stream.timers().forgetConnection();
@@ -497,8 +479,8 @@ public final class Dispatch {
         stream.countServer(Counter.RETRIES);
         stream.countBackend(Counter.RETRIES);
         if (refused && !(failed.endpoint() instanceof EndpointSpec.Inet)) {
-            // HAProxy makes no pause for a unix socket. It refuses at once: the timer unwinds the
-            // stack.
+            // HAProxy does not pause for a unix socket. Its refusal is synchronous, so use the
+            // timer to unwind the stack.
             state = State.TURNAROUND;
             loop.armIn(deadline, 1);
         } else if (refused) {
@@ -508,7 +490,7 @@ public final class Dispatch {
         }
     }
 
-    /** Gives its slot back; the next choice prefers another, unless the client is bound to it. */
+    /** Releases the server's slot. The next selection avoids it, unless persistence is forced. */
     private void leaveServer(ServerRuntime failed) {
         stop();
         previousServer = failed;
@@ -523,7 +505,7 @@ public final class Dispatch {
         loop.armIn(deadline, connectMs > 0 ? Math.min(TURNAROUND_MS, connectMs) : TURNAROUND_MS);
     }
 
-    /** Manual 4.2, "option redispatch", and HAProxy's immediate one for round robins. */
+    /** Returns whether this retry may use another server (manual 4.2 "option redispatch"). Like HAProxy, it redispatches immediately for round robin and similar algorithms. */
     private boolean mayChange(ServerRuntime failed, BackendPart part) {
         int interval = part.redispatchInterval();
         if (interval == 0 || stream.persistence().isForced()) {
@@ -539,7 +521,7 @@ public final class Dispatch {
         return itsTurn || (!persistent && isSpreading(part));
     }
 
-    /** Whether another server is as good, so that there is no point in waiting for this one. */
+    /** Returns whether the algorithm treats the servers as interchangeable, so that waiting for this one is pointless. */
     private boolean isSpreading(BackendPart part) {
         return backend().usableServers() > 1
                 && switch (part.balance()) {
@@ -586,7 +568,7 @@ public final class Dispatch {
         }
     }
 
-    /** Held requests become waiting ones when servers are up again, and the other way round. */
+    /** Handles a queue timeout. A held request becomes an ordinary queued one if servers are up again, and vice versa. */
     private void queueTimeout() {
         if (backend().usableServers() > 0) {
             if (hold.isInside()) {
@@ -603,7 +585,8 @@ public final class Dispatch {
     }
 
     private void giveUpPlace() {
-        // When it is too late to cancel, the grant finds a former place and gives the slot back.
+        // If it is too late to cancel, the grant finds an outdated queue entry and releases the
+        // slot.
         leaveQueue(backend().cancel(Check.present(ticket, "ticket")));
         stream.timers().queueDone(loop.nowNs());
     }
@@ -616,7 +599,7 @@ public final class Dispatch {
         owner.unreachable(failure);
     }
 
-    /** Gives the server's slot back, if one is held, and stops whatever is under way. */
+    /** Releases the server slot, if any, and cancels any pending step. */
     public void release() {
         endAttempts(false);
         stop();
@@ -640,7 +623,7 @@ public final class Dispatch {
         }
     }
 
-    /** The stream ends for good. */
+    /** Releases all resources when the stream is closed. */
     public void close() {
         release();
         loop.forget(deadline);

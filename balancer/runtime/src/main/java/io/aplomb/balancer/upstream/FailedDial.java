@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
-/** A server was not reached. Logs still tell from where and to where it was tried. */
+/** Failure to connect to a server. Carries the addresses of the attempt for the log. */
 final class FailedDial extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -24,7 +24,7 @@ final class FailedDial extends IOException {
         this.remote = remote;
     }
 
-    /** Why it failed; with the addresses where the system had chosen ours. Before the close. */
+    /** Returns the cause of a failed connect, with its addresses if a local one was assigned. Call before closing the channel. */
     static Throwable of(ChannelFuture failed, SocketAddress remote) {
         Throwable cause = Connections.causeOf(failed);
         return failed.channel().localAddress() instanceof InetSocketAddress local

@@ -9,7 +9,7 @@ import io.aplomb.balancer.transport.Addresses;
 import java.net.SocketAddress;
 import javax.net.ssl.SSLException;
 
-/** A server was reached, but TLS with it did not come about. */
+/** Failure of the TLS handshake with a server. */
 public final class FailedHandshake extends SSLException {
 
     private static final long serialVersionUID = 1L;
@@ -25,9 +25,7 @@ public final class FailedHandshake extends SSLException {
         this.facts = facts;
     }
 
-    /**
-     * Leaves in a stream what {@code bc_err} and {@code ssl_bc_err} say of an attempt that failed.
-     */
+    /** Records a failed attempt in the stream, for {@code bc_err} and {@code ssl_bc_err}. */
     public static void note(Throwable cause, Stream stream) {
         StreamConnection side = stream.serverSide();
         stream.serverConnected(cause instanceof FailedHandshake || cause instanceof FailedDial);
@@ -46,10 +44,7 @@ public final class FailedHandshake extends SSLException {
         }
     }
 
-    /**
-     * The same of a connection that broke later. In TLS 1.3 that is how a client learns that its
-     * certificate was refused (RFC 8446 section 4.4.2.4).
-     */
+    /** Records a TLS failure after the handshake. In TLS 1.3, that is how a client learns that its certificate was rejected (RFC 8446 section 4.4.2.4). */
     public static void noteLater(Throwable cause, Stream stream) {
         if (stream.serverSide().tls() instanceof TlsSessionFacts facts
                 && facts.failedLater(cause)) {
@@ -57,7 +52,7 @@ public final class FailedHandshake extends SSLException {
         }
     }
 
-    /** Whether that is why it broke: the connection has failed then, not the response. */
+    /** Returns whether the server rejected the client certificate, which counts as a connection failure rather than a response failure. */
     public static boolean endedLater(Stream stream) {
         return stream.serverSide().tls() instanceof TlsSessionFacts facts
                 && facts.certificateRefused();

@@ -8,10 +8,7 @@ import io.aplomb.balancer.transport.Loop;
 import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One stream's part in {@code option hold}: its place among those who wait for a server to come up,
- * and the time it has left. On the stream's loop.
- */
+/** State of one stream under {@code option hold}: its slot among the streams waiting for a server to come up, and its remaining time. Confined to the stream's event loop. */
 final class Hold {
 
     private static final long NOT_BEGUN = -1;
@@ -28,18 +25,13 @@ final class Hold {
         this.stream = stream;
     }
 
-    /** A stream comes to this backend; it holds no place. */
+    /** Resets for a stream that enters a backend and holds no slot. */
     void begin(BackendRuntime target) {
         backend = target;
         untilMs = NOT_BEGUN;
     }
 
-    /**
-     * Takes a place, or keeps the one it has.
-     *
-     * @param size most memory the stream may need while it waits
-     * @return false where nothing is held, there is no room, or its time is over
-     */
+    /** Acquires a hold slot, or keeps the current one. @param size the maximum memory, in bytes, that the stream may need while waiting @return false if holding is disabled, the limits are reached, or the time has expired */
     boolean mayWait(long size) {
         BackendRuntime target = Check.present(backend, "backend of a hold");
         Holding limits = target.held().limits();
@@ -62,23 +54,23 @@ final class Hold {
         return true;
     }
 
-    /** A reload has replaced its backend: it needs a place there, and its time runs on. */
+    /** Moves to the backend's successor after a reload. The stream needs a new slot there, and its deadline is unchanged. */
     void moveTo(BackendRuntime successor) {
         leave();
         backend = successor;
     }
 
-    /** Whether it has a place. */
+    /** Returns whether the stream holds a slot. */
     boolean isInside() {
         return inside;
     }
 
-    /** Time left to wait, in milliseconds. */
+    /** Returns the remaining wait in milliseconds. */
     long leftMs() {
         return untilMs - loop.nowMs();
     }
 
-    /** Servers are up: from now on it waits like any other, if at all. */
+    /** Releases the slot. Any further wait is in the ordinary queue. */
     void leave() {
         if (inside) {
             inside = false;
@@ -86,13 +78,13 @@ final class Hold {
         }
     }
 
-    /** It has reached a server; should that die, another wait has its full time. */
+    /** Records that the stream reached a server. If that server fails, a new wait gets the full time. */
     void served() {
         leave();
         untilMs = NOT_BEGUN;
     }
 
-    /** It ends without a server. */
+    /** Records that the stream ends without a server. */
     void giveUp() {
         if (inside) {
             stream.countBackend(Counter.HOLDS_FAILED);

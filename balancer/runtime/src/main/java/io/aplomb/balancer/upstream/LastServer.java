@@ -6,15 +6,12 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Manual 4.2 "option prefer-last-server", and the same after NTLM. It is no persistence: a hash and
- * too long a queue go first, and cookies are set as for any choice.
- */
+/** Implementation of {@code option prefer-last-server} (manual 4.2), which also applies after NTLM authentication. It is not persistence: hash algorithms and queue limits take precedence, and cookies are set as for any selection. */
 final class LastServer {
 
     private LastServer() {}
 
-    /** The server that the client's next request had better go to; null for any. */
+    /** Returns the preferred server for the client's next request, or null. */
     static @Nullable ServerRuntime preferred(BackendRuntime backend, Stream stream) {
         if (!backend.part().preferLastServer() && !stream.prefersLastServer()) {
             return null;

@@ -19,10 +19,7 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes what a PROXY protocol header of version 2 tells besides addresses, in HAProxy's order
- * (proxy-protocol.txt, section 2.2).
- */
+/** Writer for the TLVs of a PROXY protocol version 2 header, in HAProxy's order (proxy-protocol.txt, section 2.2). */
 final class ProxyFieldWriter {
 
     private static final int CLIENT_SSL = 0x01;
@@ -66,7 +63,7 @@ final class ProxyFieldWriter {
         }
     }
 
-    /** The checksum of the whole header, once all of it is there. */
+    /** Fills in the checksum once the header is complete. */
     void finish(int start) {
         if (checksumAt >= 0) {
             CRC32C checksum = new CRC32C();
@@ -120,7 +117,7 @@ final class ProxyFieldWriter {
         };
     }
 
-    /** What is not there is not told. */
+    /** Writes a TLV, unless the value is null. */
     private void field(int type, @Nullable String value) {
         if (value != null) {
             out.writeByte(type).writeShort(value.length());

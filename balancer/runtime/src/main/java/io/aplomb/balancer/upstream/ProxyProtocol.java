@@ -11,9 +11,7 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes the header that tells a server who its client is (the PROXY protocol, versions 1 and 2).
- */
+/** Encoder of PROXY protocol headers (versions 1 and 2), which pass the client's address to a server. */
 public final class ProxyProtocol {
 
     private static final byte[] V2_SIGNATURE = {
@@ -31,7 +29,7 @@ public final class ProxyProtocol {
 
     private ProxyProtocol() {}
 
-    /** The header, or null when the server wants none. */
+    /** Returns the header, or null if none is configured. */
     static @Nullable ByteBuf header(SendProxy wanted, Stream stream, Loop loop) {
         return switch (wanted.version()) {
             case NONE -> null;
@@ -40,12 +38,7 @@ public final class ProxyProtocol {
         };
     }
 
-    /**
-     * The header of a health check, which has no client and tells of its own connection.
-     *
-     * @param version that of the server's traffic; 1 where that has none
-     * @param neverLocal whether version 2 tells addresses too, instead of the command LOCAL
-     */
+    /** Returns the header for a health check, which has no client and describes its own connection. @param version the version used for the server's traffic; version 1 is used if there is none @param neverLocal whether version 2 includes the addresses instead of the LOCAL command */
     public static byte[] ofCheck(
             SendProxy.Version version, StreamConnection own, boolean neverLocal) {
         ByteBuf out = Unpooled.buffer(LONGEST_BYTES);
@@ -56,7 +49,7 @@ public final class ProxyProtocol {
         return ByteBufUtil.getBytes(out.setShort(V2_LENGTH_AT, out.writerIndex() - V2_HEAD_BYTES));
     }
 
-    /** The header of a connection that tells no addresses; empty where none is wanted. */
+    /** Returns a header without addresses, or an empty array if none is configured. */
     public static byte[] withoutClient(SendProxy.Version version) {
         return version == SendProxy.Version.NONE
                 ? new byte[0]
@@ -95,7 +88,7 @@ public final class ProxyProtocol {
         return out;
     }
 
-    /** Command, family, a length to be filled in, and the addresses. */
+    /** Writes the command, family, a length placeholder and the addresses. */
     private static void addresses(ByteBuf out, StreamConnection client) {
         IpAddress from = client.source();
         IpAddress to = client.destination();

@@ -2,16 +2,16 @@ package io.aplomb.balancer.upstream;
 
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
-/** The handler at the end of a server connection's pipeline. On its loop. */
+/** Last handler in a server connection's pipeline. Confined to its event loop. */
 public abstract class ServerHandler extends ChannelInboundHandlerAdapter {
 
-    /** Connected, and where TLS is spoken, verified: bytes may be written. */
+    /** Called when the connection, including any TLS verification, is ready for writing. */
     public abstract void established();
 
-    /** The connection did not come about; the channel is closed. */
+    /** Called when connecting has failed. The channel is closed. */
     public abstract void failed(Throwable cause);
 
-    /** False once its owner has given up waiting for the connection. */
+    /** Returns false once the owner has stopped waiting for the connection. */
     public boolean isWanted() {
         return true;
     }

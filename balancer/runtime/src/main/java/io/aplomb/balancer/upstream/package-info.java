@@ -1,7 +1,4 @@
-/**
- * The way from a chosen backend to an open server connection: assignment, queue, connecting,
- * retries and redispatch; the same for HTTP requests and TCP sessions.
- */
+/** Steps from a chosen backend to an open server connection: selection, queuing, connecting, retries and redispatch. Shared by HTTP requests and TCP sessions. */
 @NullMarked
 package io.aplomb.balancer.upstream;
 

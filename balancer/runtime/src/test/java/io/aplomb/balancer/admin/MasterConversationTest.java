@@ -7,7 +7,7 @@ import io.aplomb.balancer.observability.stats.SampleProxies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Answers as HAProxy 2.6.12 gives them on its master socket, with one process for both roles. */
+/** Compares responses with those of HAProxy 2.6.12's master socket, with one process in both roles. */
 final class MasterConversationTest {
 
     private static final long PID = ProcessHandle.current().pid();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Management manual 9.3; the answers are those HAProxy 2.6 gave to the same lines. */
+/** Tests management guide 9.3 against the responses that HAProxy 2.6 gave to the same lines. */
 class RuntimeCommandsTest {
 
     private final SampleProxies sample = new SampleProxies();
@@ -61,7 +61,7 @@ class RuntimeCommandsTest {
                         "2.6.12"));
     }
 
-    /** Frontends without sockets. */
+    /** Process control that changes frontend states without any sockets. */
     private static final class StateOnly implements ProcessControl {
         private final AtomicLong sessions = new AtomicLong();
         private final SampleLoad load = new SampleLoad();

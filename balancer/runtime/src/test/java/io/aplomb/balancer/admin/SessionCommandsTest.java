@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The form of {@code show sess} is the one HAProxy 2.6 printed in the same situation. */
+/** Compares {@code show sess} with the output of HAProxy 2.6 in the same situation. */
 class SessionCommandsTest {
 
     private final SampleProxies sample = new SampleProxies();
@@ -42,7 +42,7 @@ class SessionCommandsTest {
                 new Side(17, "127.0.0.1:49420", "127.0.0.1:18090", true, 3, 54, 23_900));
     }
 
-    /** One session. */
+    /** A directory with a single session. */
     private static final class Fixed implements SessionDirectory {
         private final SessionView only;
         private final List<Long> ended = new ArrayList<>();

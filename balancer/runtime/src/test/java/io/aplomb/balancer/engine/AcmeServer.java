@@ -11,21 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Pebble, the test authority of Let's Encrypt, on ports of its own, with a name server for which
- * every name is this machine.
- */
+/** Pebble, the Let's Encrypt test CA, on private ports, with a DNS server that resolves every name to this machine. */
 final class AcmeServer implements AutoCloseable {
 
     private final int port = Ports.free();
     private final Process names;
     private final Process authority;
 
-    /**
-     * @param folder for its configuration
-     * @param httpPort where it asks for tokens
-     * @param tlsPort where it asks for the certificate of a challenge
-     */
+    /** Starts the CA. @param folder the directory for its configuration @param httpPort the port on which it validates HTTP challenges @param tlsPort the port on which it validates TLS-ALPN challenges */
     AcmeServer(Path folder, int httpPort, int tlsPort) throws Exception {
         int namePort = Ports.free();
         String certificate = ServerUnderTest.certificate("self-pkcs8.pem");
@@ -102,7 +95,7 @@ final class AcmeServer implements AutoCloseable {
         return "https://localhost:" + port + "/dir";
     }
 
-    /** Whom its own certificate is of. */
+    /** Returns the path of the certificate to trust for the CA's own TLS endpoint. */
     static String trust() {
         return ServerUnderTest.certificate("self-pkcs8.pem");
     }

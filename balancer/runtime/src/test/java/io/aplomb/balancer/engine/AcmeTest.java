@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Certificates that an authority gives out, from the first one on. */
+/** Tests issuance and renewal of ACME certificates. */
 @Timeout(120)
 class AcmeTest {
 
@@ -110,7 +110,7 @@ class AcmeTest {
             running.reload(config(nobody).replace(",example.test", ""));
             assertThat(running.server().command("acme status")).containsPattern("\t0d 0h0[1-5]m");
 
-            // A name that the certificate lacks is asked for at once.
+            // A name missing from the certificate triggers an immediate order.
             running.reload(config(nobody));
             awaitStatus(running, "\t0d 0h0[45]m");
         }
@@ -168,7 +168,7 @@ class AcmeTest {
         Patience.await(pattern, () -> wanted.matcher(status.get()).find(), status);
     }
 
-    /** What clients are shown once it is of the authority and not this one. */
+    /** Waits until clients get a CA-issued certificate other than the given one, and returns it. */
     private X509Certificate awaitOther(X509Certificate before) throws Exception {
         Patience.await("another certificate", () -> !shown().equals(before), before::toString);
         awaitIssued();

@@ -8,7 +8,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code bind ... thread}, on two loops. */
+/** Tests {@code bind ... thread} with two loops. */
 class BindThreadTest {
 
     private final int port = Ports.free();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates that change under a running load balancer, as clients see it. */
+/** Tests, from the client's side, certificate changes on a running load balancer. */
 @Timeout(120)
 class CertificateChangeTest {
 
@@ -110,7 +110,7 @@ class CertificateChangeTest {
         return socket;
     }
 
-    /** The status line of one answer. */
+    /** Sends a request and returns the status line of the response. */
     private static String ask(SSLSocket socket) throws IOException {
         socket.getOutputStream()
                 .write("GET / HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -19,9 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A kept connection ends, and does not see the new configuration, when that admits on other terms.
- */
+/** Tests that a keep-alive connection ends, without using the new configuration, if a reload changes the admission settings. */
 class ChangedAdmissionTest {
 
     private static final String RULES =
@@ -281,7 +279,7 @@ class ChangedAdmissionTest {
 
                 proxy.reload(listen("", RULES + lines + "server new 127.0.0.1:1\n"));
                 last.send();
-                Patience.await("a queue", () -> former.totalQueued() == 1, () -> "nobody waits");
+                Patience.await("a queue", () -> former.totalQueued() == 1, () -> "the queue is empty");
                 busy.send(SteeredServer.response("first"));
 
                 origin.accept().expect("GET ");

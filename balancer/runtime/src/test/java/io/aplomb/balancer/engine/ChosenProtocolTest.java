@@ -18,7 +18,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code bind ... alpn}, with the JDK's own client, which speaks both versions. */
+/** Tests {@code bind ... alpn} with the JDK's HTTP client, which supports both versions. */
 class ChosenProtocolTest {
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class ChosenProtocolTest {
         return context;
     }
 
-    /** An extended one, for around others the JDK compares host names itself. */
+    /** An extended trust manager, because the JDK wraps any other kind in its own host name check. */
     private static final class TrustingAll extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

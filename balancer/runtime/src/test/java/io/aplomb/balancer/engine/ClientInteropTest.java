@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** curl and nghttp2's h2load, which share no code with the proxy, as its clients. */
+/** Interoperability tests with curl and nghttp2's h2load, which share no code with the proxy. */
 class ClientInteropTest {
     private final EchoOrigin origin = new EchoOrigin();
     private final int port = Ports.free();
@@ -26,7 +26,7 @@ class ClientInteropTest {
         origin.close();
     }
 
-    /** What a program prints that is run against the proxy, in a folder with the file "page". */
+    /** Runs a program against the proxy, in a directory containing the file "page", and returns its output. */
     private String run(String program, String options, String scheme) throws Exception {
         List<String> command = new ArrayList<>(List.of(RequiredTool.path(program).toString()));
         command.addAll(List.of(options.split("(?<!:) ")));

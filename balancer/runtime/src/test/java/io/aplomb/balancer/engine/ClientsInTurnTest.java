@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients of one loop use the same exchange in turn, and see nothing of one another. */
+/** Tests that clients of one loop that reuse the same exchange see none of each other's state. */
 class ClientsInTurnTest {
 
     private final int shop = Ports.free();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Traces, the HTTP client and {@code debug dev} on a running load balancer. */
+/** Tests traces, the HTTP client and {@code debug dev} on a running load balancer. */
 @Timeout(120)
 class DiagnosisCommandsTest {
     private static final String EXPERT = "expert-mode on; ";
@@ -183,9 +183,7 @@ class DiagnosisCommandsTest {
         }
     }
 
-    /**
-     * Those of traces so far: the mark goes through the loop's queue and the ring's behind them.
-     */
+    /** Returns the trace events so far. A marker passes through the loop's and the ring's queues behind them. */
     private static List<String> events(ServerUnderTest proxy) throws Exception {
         proxy.server().command(EXPERT + "debug dev loop 0; debug dev log the mark");
         return awaitEvent(proxy, "the mark").lines().filter(line -> line.contains("|")).toList();

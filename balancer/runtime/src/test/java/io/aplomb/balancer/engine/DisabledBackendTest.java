@@ -8,7 +8,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A {@code disabled} backend runs no rules, so nothing may get through it. */
+/** Tests that no request passes through a {@code disabled} backend, which runs no rules. */
 class DisabledBackendTest {
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers and backends come and go by command and by file. */
+/** Tests adding and removing servers and backends by command and by file. */
 class DynamicServersTest {
     @TempDir private Path folder;
 

@@ -7,11 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * A server that answers with the body it got, or without one with {@link #PAGE}; it can play dead.
- */
+/** Test server that echoes the request body, or returns {@link #PAGE} if there is none. It can simulate crashes. */
 final class EchoOrigin implements AutoCloseable {
-    /** Longer than a window of HTTP/2, and no part like another. */
+    /** Longer than an HTTP/2 window, and without repeating parts. */
     static final String PAGE =
             IntStream.range(0, 16_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
 
@@ -23,7 +21,7 @@ final class EchoOrigin implements AutoCloseable {
         return server.port();
     }
 
-    /** While it is, it resets its connections, in turn before and in the middle of an answer. */
+    /** Enables crash simulation, which resets connections alternately before and in the middle of a response. */
     void dying(boolean now) {
         dying = now;
     }

@@ -25,18 +25,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Servers that answer with their name and the request as it came to them. A path with {@code die}
- * gets no answer, one with {@code slow} none in time, one with {@code busy} a 503, one with {@code
- * moved} is sent elsewhere, one with {@code cookie} gets one.
- */
+/** Test servers that respond with their name and the request they received. A path containing {@code die} gets no response, {@code slow} no timely response, {@code busy} a 503, {@code moved} a redirect, and {@code cookie} a cookie. */
 final class EchoServers implements AutoCloseable {
 
     private static final List<String> NAMES = List.of("ONE", "TWO", "THREE", "FOUR");
     private static final int MANY = 100;
     private static final int PATIENCE_MS = 20_000;
 
-    /** Fields of answers in which the two programs may differ, and those between neighbours. */
+    /** Response fields in which the two programs may differ, and hop-by-hop fields. */
     private static final List<String> PASSED_OVER =
             List.of(
                     "date",
@@ -74,7 +70,7 @@ final class EchoServers implements AutoCloseable {
         return all;
     }
 
-    /** A server whose queue is full: connections to it are neither made nor refused. */
+    /** Starts a server whose backlog is full, so that connections are neither established nor refused. */
     private String full() throws IOException {
         ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         unanswered.add(server);
@@ -87,10 +83,10 @@ final class EchoServers implements AutoCloseable {
                 return "127.0.0.1:" + server.getLocalPort();
             }
         }
-        throw new IOException("its queue never fills");
+        throw new IOException("the backlog never fills");
     }
 
-    /** A configuration with addresses instead of names. */
+    /** Replaces the server names in a configuration with addresses. */
     String named(String configuration) {
         String text = configuration;
         for (Map.Entry<String, String> each : addresses.entrySet()) {
@@ -143,7 +139,7 @@ final class EchoServers implements AutoCloseable {
         }
     }
 
-    /** Sends a request as a configuration writes it; gives what matters of the answer. */
+    /** Sends a request written in a configuration's notation, and returns a summary of the response. */
     String ask(int port, String request) throws IOException {
         List<String> parts = List.of(request.split(" \\| "));
         StringBuilder head = new StringBuilder(parts.getFirst()).append(" HTTP/1.1\r\n");
@@ -183,7 +179,7 @@ final class EchoServers implements AutoCloseable {
                 fields.add(name + line.substring(name.length()));
             }
         }
-        // Pages of the programs' own are worded differently.
+        // The two programs word their built-in pages differently.
         String body = answer.substring(end + 4);
         boolean own = body.startsWith("<html>") || body.isEmpty();
         return status + "\n" + String.join("\n", fields) + "\n" + (own ? "" : body);
@@ -208,7 +204,7 @@ final class EchoServers implements AutoCloseable {
                 }
             }
         }
-        throw new AssertionError("it does not serve: " + Files.readString(log));
+        throw new AssertionError("the server did not start: " + Files.readString(log));
     }
 
     @Override

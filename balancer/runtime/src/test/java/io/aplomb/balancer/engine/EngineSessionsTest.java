@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** Sessions seen and ended from outside their loops: management manual 9.3. */
+/** Tests listing and terminating sessions from outside their loops (management manual 9.3). */
 class EngineSessionsTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

@@ -9,7 +9,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Connections to a FastCGI application end with their configuration, and no request with them. */
+/** Tests that a reload closes the connections to a FastCGI application without losing a request. */
 class FastCgiReloadTest {
 
     // Records of the first request on a connection.

@@ -5,14 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The committed inputs of a fuzz target. A build replays them without Jazzer's agent, which would
- * slow down every later test of the same process.
- */
+/** Committed inputs of a fuzz target. The build replays them without Jazzer's agent, which would slow down all later tests in the process. */
 public final class FuzzInputs {
     private FuzzInputs() {}
 
-    /** Where Jazzer reads them, and writes what it finds. */
+    /** Lists the inputs in the directory that Jazzer reads and writes its findings to. */
     public static List<Path> of(Class<?> test, String target) throws IOException {
         try (var files =
                 Files.list(

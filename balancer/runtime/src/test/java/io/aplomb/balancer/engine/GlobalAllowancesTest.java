@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Settings of {@code global} that change single messages. */
+/** Tests {@code global} settings that affect individual messages. */
 class GlobalAllowancesTest {
     @Test
     void caseAdjust_withBothOptions_spellsNamesForBothSides() {

@@ -10,10 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What HAProxy 2.6.12 sent and logged, step by step, is asked of a whole load balancer on real
- * sockets. The form is told in {@code transcripts/README.md}.
- */
+/** Replays recorded HAProxy 2.6.12 traffic and logs against a complete load balancer on real sockets. {@code transcripts/README.md} describes the format. */
 final class HaproxyTranscriptTest {
     private static final String HEAD =
             """

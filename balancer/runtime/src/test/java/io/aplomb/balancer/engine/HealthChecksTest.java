@@ -58,11 +58,7 @@ class HealthChecksTest {
 
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
-    /**
-     * One thread brings a's change to its followers: when it has told the first and goes to the one
-     * in b, another thread holds a's lock and wants b's. Whoever took a's lock inside b's would
-     * wait for ever.
-     */
+    /** One thread propagates a change of server a to its trackers. After it has notified the first and moves to the one in b, another thread holds a's lock and wants b's. Taking a's lock while holding b's would deadlock. */
     @Test
     void follower_ofAnotherBackend_isChangedWithoutTheLeadersLock() throws Exception {
         try (ScriptedServer checked = ScriptedServer.listening()) {
@@ -100,7 +96,7 @@ class HealthChecksTest {
                                 .daemon()
                                 .start(() -> holdBoth(leader, follower, held, changing, going));
                 assertThat(holding.join(PATIENCE)).as("has had both locks").isTrue();
-                assertThat(changing.join(PATIENCE)).as("has told the follower").isTrue();
+                assertThat(changing.join(PATIENCE)).as("has notified the follower").isTrue();
                 assertThat(follower.inMaintenance()).isTrue();
             }
         }
@@ -154,7 +150,7 @@ class HealthChecksTest {
                             .register()
                             .sync()
                             .channel();
-            // Netty does not take a socket that it did not bind for active.
+            // Netty does not consider a socket active unless it bound it.
             Channel _ = listening.read();
             RunningProxies proxies =
                     running(
@@ -406,7 +402,7 @@ class HealthChecksTest {
                 });
     }
 
-    /** Hands the log lines on. */
+    /** Forwards the log lines to the test. */
     private record Told(Consumer<String> lines) implements HealthEvents {
         @Override
         public void look(ServerRuntime server) {}
@@ -420,7 +416,7 @@ class HealthChecksTest {
         public void shutdownSessions(ServerRuntime server) {}
     }
 
-    /** Answers whatever comes. */
+    /** Responds to any input. */
     private static final class Answering extends ChannelInboundHandlerAdapter {
         @Override
         public boolean isSharable() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Idle server connections change between two loops, each with a port of its own. */
+/** Tests the takeover of idle server connections between two loops, each with its own port. */
 class IdleTakeoverTest {
 
     private final int[] ports = {Ports.free(), Ports.free()};

@@ -13,7 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 
-/** A client that puts all its requests on one connection, in HTTP/1.1 or HTTP/2. */
+/** Test client that sends all its requests on one HTTP/1.1 or HTTP/2 connection. */
 final class KeptClient implements AutoCloseable {
 
     static final String PKI = Path.of("src/test/resources/pki").toAbsolutePath().toString();
@@ -22,9 +22,7 @@ final class KeptClient implements AutoCloseable {
     private final boolean http2;
     private int stream = -1;
 
-    /**
-     * @param tls whether it speaks TLS, and has {@code client.pem} to show
-     */
+    /** Connects. @param tls whether to use TLS, presenting {@code client.pem} */
     KeptClient(int port, boolean http2, boolean tls) throws IOException {
         this.http2 = http2;
         this.wire =
@@ -56,7 +54,7 @@ final class KeptClient implements AutoCloseable {
                         : "GET / HTTP/1.1\r\nHost: h\r\n\r\n");
     }
 
-    /** The next response; in HTTP/2 only its body. */
+    /** Reads the next response; for HTTP/2, only its body. */
     String read() {
         return http2 ? Frames.await(wire, Frames.DATA) : wire.readMessage();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a client's connection takes along when a reload moves it to another configuration. */
+/** Tests the state that a client connection keeps when a reload moves it to another configuration. */
 class KeptConnectionTest {
 
     private static final String CHALLENGE =

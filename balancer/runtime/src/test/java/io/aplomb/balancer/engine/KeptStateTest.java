@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What outlives a reload by itself, and a restart by a state file. */
+/** Tests the state that survives a reload and, with a state file, a restart. */
 class KeptStateTest {
     @TempDir private Path folder;
 

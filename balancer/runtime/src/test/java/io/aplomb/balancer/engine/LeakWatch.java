@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 
-/** Finds buffers and sockets that this process takes from now on and does not give back. */
+/** Detector of buffers and sockets that this process acquires after its creation and does not release. */
 final class LeakWatch implements AutoCloseable {
     private static final String MARKER = "marker of the leak watch";
 
@@ -24,20 +24,17 @@ final class LeakWatch implements AutoCloseable {
     private final Set<String> formerDescriptors;
 
     LeakWatch() throws Exception {
-        // Or the markers would be printed as leaks.
+        // Otherwise the markers would be printed as leaks.
         log.setUseParentHandlers(false);
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
         ByteBufUtil.setLeakListener((_, records) -> reports.add(records));
-        // Those of earlier tests.
+        // Discard the leaks of earlier tests.
         leakedBuffers();
         reports.clear();
         formerDescriptors = descriptors();
     }
 
-    /**
-     * Where each lost buffer was last used. Netty finds them after a collection, when it allocates;
-     * a buffer lost on purpose shows that it has got that far, a second that it is through.
-     */
+    /** Returns the last access of each leaked buffer. Netty reports leaks on an allocation after a garbage collection. One deliberately leaked buffer shows that reporting has started, and a second that it has finished. */
     List<String> leakedBuffers() throws Exception {
         for (int round = 0; round < 2; round++) {
             String marker = MARKER + System.nanoTime();
@@ -54,7 +51,7 @@ final class LeakWatch implements AutoCloseable {
         return reports.stream().filter(report -> !report.contains(MARKER)).toList();
     }
 
-    /** Sockets that are open and were not at the start. */
+    /** Returns the sockets that are open now but were not at the start. */
     Set<String> newSockets() throws IOException {
         Set<String> open = descriptors();
         open.removeAll(formerDescriptors);
@@ -69,7 +66,7 @@ final class LeakWatch implements AutoCloseable {
                 try {
                     targets.add(Files.readSymbolicLink(link).toString());
                 } catch (NoSuchFileException _) {
-                    // Closed meanwhile.
+                    // Closed in the meantime.
                 }
             }
         }

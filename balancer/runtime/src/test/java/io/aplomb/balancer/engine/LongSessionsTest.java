@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What matters to sessions that last: in TCP mode, and in a tunnel of HTTP. */
+/** Tests long-lived sessions, in TCP mode and in HTTP tunnels. */
 final class LongSessionsTest {
     /** Reached only on failure. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -94,7 +94,7 @@ final class LongSessionsTest {
                         .formatted(mode, port, origin.port(), lines));
     }
 
-    /** The server's end. */
+    /** Opens a session and returns the server's end. */
     private static Wire open(Wire client, ScriptedServer origin, String mode) {
         if (mode.equals("tcp")) {
             return origin.accept();

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code global} and {@code bind} say about event loops and descriptors, by its effects. */
+/** Tests the effects of the {@code global} and {@code bind} settings for event loops and file descriptors. */
 @Timeout(180)
 class LoopTuningTest {
     private static final int RACES = 100;
@@ -50,10 +50,7 @@ class LoopTuningTest {
         }
     }
 
-    /**
-     * The loop is held until both requests wait in the kernel. With one event a round there is
-     * nothing to sort. Each is sent first in half of the races, which is what it wins unsorted.
-     */
+    /** Blocks the loop until both requests are queued in the kernel, since one event per round leaves nothing to sort. Each request is sent first in half of the races, which is the share it would win without sorting. */
     @ParameterizedTest
     @CsvSource({
         "'', nice -5, '', true",
@@ -234,7 +231,7 @@ class LoopTuningTest {
                                         + "\n server s 127.0.0.1:1 check"))) {
             Supplier<String> figures = () -> proxy.server().command("show stat");
             Patience.await(
-                    "the check tells",
+                    "the check reports",
                     () ->
                             figures.get()
                                     .contains(wanted && !inherited ? "PROCERR,70" : "PROCERR,71"),

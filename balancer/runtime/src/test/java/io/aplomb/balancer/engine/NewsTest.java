@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** What the timeline hears of servers and requests. */
+/** Tests the timeline events emitted for servers and requests. */
 class NewsTest {
 
     private static final Clock STILL =

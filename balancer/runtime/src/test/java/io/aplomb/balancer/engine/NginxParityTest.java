@@ -18,13 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The configurations of {@code src/test/resources/nginx} served by nginx and by this program: the
- * same requests get the same answers from the same servers, who see the same of them.
- *
- * <p>A line {@code #> METHOD PATH | FIELD: VALUE} is a request. ONE to FOUR are servers, DEAD is
- * none, FULL one that takes no more, HERE is where to listen, PAGES a folder.
- */
+/** Serves the configurations in {@code src/test/resources/nginx} with both nginx and Aplomb. The same requests must get the same responses from the same servers, which must receive the same requests. <p>A line {@code #> METHOD PATH | FIELD: VALUE} is a request. ONE to FOUR are servers, DEAD is an unused port, FULL a server with a full backlog, HERE the listening address, and PAGES a directory. */
 @Timeout(120)
 class NginxParityTest {
 
@@ -77,7 +71,7 @@ class NginxParityTest {
     private static List<String> servedByAplomb(
             String configuration, List<String> requests, EchoServers servers) throws Exception {
         int port = Ports.free();
-        // As the program reads files.
+        // Decode as the program does when it reads files.
         String octets =
                 new String(
                         configuration.getBytes(StandardCharsets.UTF_8),

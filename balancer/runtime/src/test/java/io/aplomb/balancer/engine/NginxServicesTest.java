@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * What of nginx the answers to plain requests do not show: copies, client certificates, the log.
- */
+/** Tests nginx features that responses to plain requests do not show, such as mirrors, client certificates and logs. */
 class NginxServicesTest {
 
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
@@ -89,7 +87,7 @@ class NginxServicesTest {
                                         port,
                                         Ports.free(),
                                         Ports.free()))) {
-            // Asks by the address, then by the name.
+            // Connect by address, then by name.
             assertThat(curl("--connect-to", "::127.0.0.1:" + port, "https://a.example/"))
                     .isEqualTo("other" + "named");
             assertThat(curl("--interface", "127.0.0.2")).isEmpty();
@@ -210,7 +208,7 @@ class NginxServicesTest {
         }
     }
 
-    /** However fast they come, a hundred are what 20 ms allow. */
+    /** However fast requests arrive, 20 ms allow a hundred. */
     @Test
     void limitReq_aboveAThousandASecond_letsSeveralAMillisecondThrough() throws Exception {
         try (var _ =
@@ -361,7 +359,7 @@ class NginxServicesTest {
         }
     }
 
-    /** In the directives, {@code @} is the folder of the certificates. */
+    /** Starts a TLS server. In the directives, {@code @} is the certificate directory. */
     private ServerUnderTest tlsServer(String directives) throws Exception {
         return ServerUnderTest.ofNginx(
                 "server { listen 127.0.0.1:%d ssl; ssl_certificate @a.pem; %s }"

@@ -58,7 +58,9 @@ class PeersLogTest {
             other.send("\0\1");
             Supplier<String> shown = () -> running.server().command("show peers - p");
             Patience.await(
-                    "the change is told", () -> shown.get().contains("last_pushed=1"), shown::get);
+                    "the change is pushed",
+                    () -> shown.get().contains("last_pushed=1"),
+                    shown::get);
 
             assertThat(shown.get())
                     .containsPattern("^0x\\w+: \\[\\S+] id=p disabled=0 flags=0x3 resync_timeout=")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code maxconnrate} and its like: who is too many waits and is served in the end. */
+/** Tests {@code maxconnrate} and similar limits: excess connections wait and are eventually served. */
 @Timeout(120)
 class ProcessLimitsTest {
 
@@ -129,7 +129,7 @@ class ProcessLimitsTest {
         return "ssl crt " + ServerUnderTest.certificate("site-pkcs1.pem");
     }
 
-    /** How long it takes until so many connections, opened at once, have their answers. */
+    /** Returns the time until all of the simultaneously opened connections have their responses. */
     private Duration timeOf(int connections) {
         long startNs = System.nanoTime();
         List<Wire> clients = new ArrayList<>();

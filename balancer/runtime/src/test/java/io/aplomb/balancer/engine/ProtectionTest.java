@@ -24,10 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Attacks the recipe of docs/protection.md, each attacker from its own address, while an honest
- * client is served.
- */
+/** Attacks the configuration from docs/protection.md, each attacker from its own address, while a legitimate client is served. */
 class ProtectionTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n";
     private static final String POST = "POST / HTTP/1.1\r\nHost: h\r\n";
@@ -35,7 +32,7 @@ class ProtectionTest {
     private static final int MIB = 1 << 20;
     private static final int STEP_MS = 200;
 
-    /** A minute of steps: an attack that lasts so long has won. */
+    /** One minute of steps; an attack that lasts this long has succeeded. */
     private static final int MAX_STEPS = 300;
 
     private final ScriptedServer origin = ScriptedServer.running(ProtectionTest::serve);
@@ -212,7 +209,7 @@ class ProtectionTest {
         }
     }
 
-    /** Side by side, as each takes the recipe's five seconds. */
+    /** Runs the attacks concurrently, since each takes the configuration's five seconds. */
     @Test
     void slowAttacks_allAtOnce_areCutOff() throws Exception {
         List<Script> scripts =
@@ -259,7 +256,7 @@ class ProtectionTest {
         assertThat(Frames.await(attacker, Frames.DATA)).contains("408");
     }
 
-    /** Fast enough for {@code timeout client} never to strike. */
+    /** Reads just fast enough that {@code timeout client} never expires. */
     private void slowRead() {
         Wire attacker = ScriptedClient.connectWithSmallWindow(port, 4_096);
         opened.add(attacker);
@@ -289,11 +286,12 @@ class ProtectionTest {
         from(7).send(GET.replace("GET /", "GET /.env") + "\r\n").expect("HTTP/1.1 403");
         assertThat(Duration.ofNanos(System.nanoTime() - begunNs))
                 .isGreaterThan(Duration.ofSeconds(4));
-        // Where the drop is silent, only further bytes make the kernel tell that nobody is there.
+        // After a silent drop, only sending more data makes the kernel report that the peer is
+        // gone.
         assertThat(isServed(trickle(from(7), "\r\n"), "")).isFalse();
     }
 
-    /** Slower than the server for longer than the grace, but above the rate. */
+    /** Reads slower than the server for longer than the grace period, but above the minimum rate. */
     private void honestDownload() throws InterruptedException {
         Wire client = from(8).send(GET.replace("GET /", "GET /endless") + "\r\n");
         for (int i = 0; i < 30; i++) {

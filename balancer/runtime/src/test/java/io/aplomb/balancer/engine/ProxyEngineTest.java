@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starting, reloading, draining, stopping, and the limits of who may come in. */
+/** Tests starting, reloading, draining, stopping and admission limits. */
 @Timeout(60)
 class ProxyEngineTest {
 
@@ -195,7 +195,7 @@ class ProxyEngineTest {
         }
     }
 
-    /** A listening socket as a parent process would leave it: known by its number only. */
+    /** Returns the descriptor of a listening socket, as a parent process would pass it. */
     private static int listeningDescriptor() throws Exception {
         Epoll.ensureAvailability();
         EpollServerSocketChannel channel = new EpollServerSocketChannel();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A reload is all or nothing, whatever is missing and whoever uses the proxy meanwhile. */
+/** Tests that a reload is atomic, whichever resource is missing and under concurrent traffic. */
 @Timeout(120)
 class ProxyServerReloadTest {
 
@@ -119,7 +119,7 @@ class ProxyServerReloadTest {
             assertThatThrownBy(() -> ScriptedClient.connect(fresh).close())
                     .hasMessageContaining("refused");
             assertThat(answer()).endsWith("1");
-            // Still the line of the start: an operator or less may not set a maximum.
+            // The original line still applies: the operator level and below may not set a maximum.
             assertThat(RuntimeClient.ask(socket, "set maxconn global 100")).isEqualTo("\n");
             assertThat(names()).containsExactlyInAnyOrder("admin.sock", "site-pkcs1.pem");
         }
@@ -197,7 +197,7 @@ class ProxyServerReloadTest {
         ServerUnderTest running = start(admin(socket.toString(), "1", ""));
         running.server().drain();
         assertThatThrownBy(() -> running.reload(admin(socket.toString(), "2", "")))
-                .hasMessage("the program is ending");
+                .hasMessage("the process is shutting down");
         running.server().awaitEnd();
     }
 
@@ -229,7 +229,7 @@ class ProxyServerReloadTest {
         }
     }
 
-    /** Requests on connections of twenty each, every one answered by a good configuration. */
+    /** Sends requests, twenty per connection, and checks that a valid configuration answers each. */
     private int requests(AtomicBoolean enough, AtomicInteger answered) {
         int count = 0;
         do {
@@ -295,7 +295,7 @@ class ProxyServerReloadTest {
         return target;
     }
 
-    /** Whose certificate a new connection is shown. */
+    /** Returns the subject of the certificate presented to a new connection. */
     private String subject() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(

@@ -8,13 +8,11 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A configuration that a page of the documentation shows, in a block that begins {@code # NAME}.
- */
+/** Example configuration extracted from a documentation page, from the block that starts with {@code # NAME}. */
 final class Recipe {
     private Recipe() {}
 
-    /** Its text, with replacements for what depends on the machine; each must apply. */
+    /** Returns the text with machine-specific replacements applied. Each replacement must match. */
     static String of(String page, String name, Map<String, String> replacements)
             throws IOException {
         List<String> lines = Files.readAllLines(ProjectFolder.root().resolve("docs").resolve(page));

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Reloads, good and refused, of a configuration that uses much, while old connections stay. */
+/** Tests repeated accepted and rejected reloads of a feature-rich configuration while old connections stay open. */
 class RepeatedReloadsTest {
 
     private static final int RELOADS = 5;

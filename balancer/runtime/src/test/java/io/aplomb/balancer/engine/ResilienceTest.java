@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** docs/resilience.md, on the wire. */
+/** Tests the behavior described in docs/resilience.md over real connections. */
 class ResilienceTest {
     private final List<ScriptedServer> servers = new ArrayList<>();
 
@@ -34,7 +34,7 @@ class ResilienceTest {
         servers.forEach(ScriptedServer::close);
     }
 
-    /** The line of a server whose answers have that status and its name as their body. */
+    /** Starts a server that responds with the status and its name as the body, and returns its server line. */
     private String server(char name, Supplier<String> status) {
         return "server %s 127.0.0.1:%d"
                 .formatted(
@@ -73,7 +73,7 @@ class ResilienceTest {
         return answers(proxy.port("f"), count);
     }
 
-    /** Who answers so many requests, each of another user; '-' for the proxy itself. */
+    /** Sends requests, each as a different user, and returns which server answered each; '-' means the proxy itself. */
     private static String answers(int port, int count) {
         StringBuilder names = new StringBuilder();
         for (int i = 0; i < count; i++) {

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A balancer and a server in two network namespaces; the server's route to clients is the balancer.
- */
+/** Tests a balancer and a server in two network namespaces, where the server routes to clients through the balancer. */
 class RoutedNetworkTest {
     private static final String GET =
             "PROXY TCP4 198.51.100.7 192.0.2.1 4321 80\r\nGET / HTTP/1.1\r\nhost: a\r\n\r\n";
@@ -92,7 +90,7 @@ class RoutedNetworkTest {
         }
     }
 
-    /** With {@code noreuseport} it could not be bound anew. */
+    /** With {@code noreuseport}, the address could not be bound again. */
     @Test
     void upgrade_listenersOfOneAddressInTwoNamespaces_eachKeepsItsSocket() throws Exception {
         try (var old = ServerUnderTest.start(configuration());

@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An engine on one loop with a configuration given as text, for tests. */
+/** Test fixture that runs an engine on one loop, with a configuration given as text. */
 public final class RunningProxy implements AutoCloseable {
 
     private static final long LOG_PATIENCE_S = 60;
@@ -61,7 +61,7 @@ public final class RunningProxy implements AutoCloseable {
         this.recorder = recorder;
     }
 
-    /** Runs it; frontends bind {@code 127.0.0.1:1}. */
+    /** Starts the engine. Frontends must bind {@code 127.0.0.1:1}. */
     public static RunningProxy start(String config) {
         Recorder recorder = new Recorder();
         try {
@@ -77,12 +77,12 @@ public final class RunningProxy implements AutoCloseable {
         return new ProxyEngine.Plan(load(config), TlsContexts.NONE, List.of());
     }
 
-    /** Takes up another configuration, given as that of {@link #start}. */
+    /** Reloads with another configuration, written as for {@link #start}. */
     public void reload(String config) throws BindFailure {
         engine.reload(plan(config), _ -> {});
     }
 
-    /** A configuration below the usual defaults. */
+    /** Loads a configuration, prefixed with the standard defaults section. */
     public static ProxyConfig load(String config) {
         ConfigSource source = new ConfigSource("test.cfg", DEFAULTS + config);
         LoadResult result =
@@ -95,7 +95,7 @@ public final class RunningProxy implements AutoCloseable {
         return onAnyPort(loaded);
     }
 
-    /** The language has no port 0; {@code :1} stands for it here. */
+    /** Replaces port 1 with port 0, which the configuration language does not allow. */
     private static ProxyConfig onAnyPort(ProxyConfig config) {
         return new ProxyConfig(
                 onAnyPort(config.global()),
@@ -218,12 +218,12 @@ public final class RunningProxy implements AutoCloseable {
         return engine.proxies();
     }
 
-    /** The running frontend of that name. */
+    /** Returns the named frontend. */
     public FrontendRuntime frontend(String name) {
         return Check.present(proxies().frontend(name), name);
     }
 
-    /** The running backend of that name. */
+    /** Returns the named backend. */
     public BackendRuntime backend(String name) {
         return Check.present(proxies().backend(name), name);
     }
@@ -237,7 +237,7 @@ public final class RunningProxy implements AutoCloseable {
         return ScriptedClient.connect(port(frontend));
     }
 
-    /** The next line of the log, by the log-format of the defaults. */
+    /** Waits for the next log line and returns it. */
     public String nextLog() {
         try {
             String line = recorder.lines.poll(LOG_PATIENCE_S, TimeUnit.SECONDS);
@@ -255,7 +255,7 @@ public final class RunningProxy implements AutoCloseable {
         engine.stop();
     }
 
-    /** Configurations of tests name no files. */
+    /** File resolver for test configurations, which refer to no files. */
     private static final class NoFiles implements FileResolver {
         @Override
         public Kind kind(String path) {
@@ -268,7 +268,7 @@ public final class RunningProxy implements AutoCloseable {
         }
     }
 
-    /** Keeps the log lines. */
+    /** Collects the log lines. */
     private static final class Recorder
             implements SessionServices, EngineOptions.Surroundings, Clock {
         private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();

@@ -8,14 +8,14 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Asks a {@code stats socket} in the file system, for tests. */
+/** Test client for a {@code stats socket} in the file system. */
 final class RuntimeClient {
 
     private static final int BUFFER_BYTES = 4_096;
 
     private RuntimeClient() {}
 
-    /** The answer to one line. */
+    /** Sends one command line and returns the response. */
     static String ask(Path socket, String line) throws IOException {
         try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             client.write(ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8)));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How much a caller may say to the runtime socket at once. */
+/** Tests the input size limits of the runtime socket. */
 @Timeout(120)
 class RuntimeInputTest {
     @TempDir private Path folder;

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A whole load balancer in this process, with a configuration given as text, for tests. */
+/** Test fixture that runs a complete load balancer in this process, with a configuration given as text. */
 final class ServerUnderTest implements AutoCloseable {
 
     private static final String DEFAULTS =
@@ -42,18 +42,18 @@ final class ServerUnderTest implements AutoCloseable {
         this.server = server;
     }
 
-    /** Runs it on two loops. */
+    /** Starts it with two loops. */
     static ServerUnderTest start(String config) throws ServerStartException {
         return start(load(config));
     }
 
-    /** The same where it matters that all clients share one pool of server connections. */
+    /** Starts it with one loop, so that all clients share one pool of server connections. */
     static ServerUnderTest onOneLoop(String config) throws ServerStartException {
         ServerOptions options = new ServerOptions(1, Transport.best(), "test", EventSink.NONE);
         return new ServerUnderTest(ProxyServer.start(load(config), options, MachineClock.INSTANCE));
     }
 
-    /** The same with a configuration of nginx. */
+    /** Starts it with an nginx configuration. */
     static ServerUnderTest ofNginx(String config) throws ServerStartException {
         return start(
                 loaded(
@@ -63,7 +63,7 @@ final class ServerUnderTest implements AutoCloseable {
                                 LoadOptions.forHost("test"))));
     }
 
-    /** The same with the listening sockets of who is behind a runtime socket. */
+    /** Starts it with the listening sockets of the process behind a runtime socket. */
     static ServerUnderTest takingOver(Path runtimeSocket, String config)
             throws ServerStartException, IOException {
         try (InheritedSockets inherited = SocketTransfer.fetch(runtimeSocket)) {
@@ -95,12 +95,12 @@ final class ServerUnderTest implements AutoCloseable {
         server.stop();
     }
 
-    /** {@code global} sections stand before the usual defaults, all others after them. */
+    /** Returns a {@code global} section followed by the standard defaults. */
     static String global(String lines) {
         return "global\n    " + lines.strip().replace("\n", "\n    ") + "\n" + DEFAULTS;
     }
 
-    /** The path of a certificate among the tests' resources. */
+    /** Returns the path of a certificate in the test resources. */
     static String certificate(String name) {
         URL found = Objects.requireNonNull(ServerUnderTest.class.getResource("/tls/" + name), name);
         try {
@@ -143,7 +143,7 @@ final class ServerUnderTest implements AutoCloseable {
         }
     }
 
-    /** Every file is said to be there, so that using it is what fails. */
+    /** File resolver that reports every file as present, so that the failure occurs when the file is used. */
     private static final class EveryFile implements NginxFiles {
         @Override
         public @Nullable String address(String host) {
@@ -157,7 +157,8 @@ final class ServerUnderTest implements AutoCloseable {
 
         @Override
         public Kind kind(String path) {
-            // But for those that say otherwise, and a bundle, which is one by not being there.
+            // Except for files whose names mark them as absent, and bundles, whose base name must
+            // not exist.
             boolean absent = path.matches("/nowhere.*|.*/absent");
             return absent || Files.exists(Path.of(path + ".rsa")) ? Kind.ABSENT : Kind.FILE;
         }

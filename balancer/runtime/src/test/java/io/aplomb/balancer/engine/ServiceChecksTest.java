@@ -25,9 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks of databases and by programs, and alerts by mail; what is sent was seen of HAProxy 2.6.
- */
+/** Tests database checks, external checks and email alerts. The expected traffic was recorded from HAProxy 2.6. */
 class ServiceChecksTest {
 
     /** Reached only on failure. */
@@ -35,7 +33,7 @@ class ServiceChecksTest {
 
     private static final HexFormat HEX = HexFormat.of();
 
-    /** The greeting of a server of version 8.0.30, shortened. */
+    /** Shortened greeting of a MySQL 8.0.30 server. */
     private static final byte[] GREETING = HEX.parseHex("090000000a382e302e333000ff");
 
     private static final byte[] WELCOME = HEX.parseHex("0700000200000002000000");
@@ -216,7 +214,7 @@ class ServiceChecksTest {
         }
     }
 
-    /** Plays a mailer whose answers have several lines. */
+    /** Acts as a mail server with multi-line replies. */
     private static String mail(ScriptedServer mailer) {
         try (Wire wire = mailer.accept()) {
             wire.send("220-hello\r\n220 there\r\n").expect("HELO lb.example.com\r\n");
@@ -286,7 +284,7 @@ class ServiceChecksTest {
                 });
     }
 
-    /** Hands the log lines on. */
+    /** Forwards the log lines to the test. */
     private record Told(BlockingQueue<String> lines) implements HealthEvents {
         @Override
         public void look(ServerRuntime server) {}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code ssl_fc_is_resumed}, seen from a client that remembers its sessions. */
+/** Tests {@code ssl_fc_is_resumed} with a client that caches its TLS sessions. */
 @Timeout(120)
 class SessionResumptionTest {
 
@@ -88,7 +88,7 @@ class SessionResumptionTest {
         return context;
     }
 
-    /** The body of one answer. The client's sessions are kept by its context. */
+    /** Sends a request and returns the response body. The client's context caches its sessions. */
     private String ask(SSLContext client, String version) throws Exception {
         try (SSLSocket socket =
                 (SSLSocket)

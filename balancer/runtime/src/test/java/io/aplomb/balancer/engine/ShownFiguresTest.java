@@ -11,9 +11,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * What {@code show info}, {@code show stat} and the exporter tell of things beside plain traffic.
- */
+/** Tests the metrics other than plain traffic that {@code show info}, {@code show stat} and the exporter report. */
 class ShownFiguresTest {
     private final int port = Ports.free();
 

@@ -22,17 +22,13 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * An hour in the life of a proxy, in sixty short minutes: the load rises and falls, a reload comes
- * every five, servers die for three in ten. Then all must be at rest and nothing lost. {@code
- * -Daplomb.soak.seconds=3600} makes the minutes real.
- */
+/** Soak test that simulates one hour in sixty shortened minutes: the load rises and falls, a reload happens every five minutes, and servers crash for three minutes out of ten. Afterwards everything must be idle, with no leaks. {@code -Daplomb.soak.seconds=3600} runs it in real time. */
 @Isolated
 class SoakTest {
     private static final int MINUTES = 60;
     private static final long MINUTE_MS = Long.getLong("aplomb.soak.seconds", 10) * 1_000 / MINUTES;
 
-    /** No timeout is short enough to clean up after a forgotten connection. */
+    /** All timeouts are too long to clean up a leaked connection. */
     private static final String CONFIG =
             """
             defaults
@@ -179,7 +175,7 @@ class SoakTest {
         }
     }
 
-    /** Those of former configurations must come to rest, too. */
+    /** Collects the gauges, since those of previous configurations must also return to zero. */
     private static void note(RunningProxies proxies, Map<Gauge, String> gauges) {
         proxies.frontends().forEach(each -> gauges.put(each.openConnections(), each.name()));
         for (BackendRuntime backend : proxies.backends()) {

@@ -17,9 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 
-/** What the clients of {@link SoakTest} do. Those who behave check every byte they get. */
+/** Client scenarios of {@link SoakTest}. Well-behaved clients verify every byte they receive. */
 record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
-    /** One client's stay, from connecting to leaving. */
+    /** One client scenario, from connect to disconnect. */
     interface Visit {
         void make() throws Exception;
     }
@@ -83,7 +83,7 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
         }
     }
 
-    /** In the head, in the body, and in a compressed answer. */
+    /** Aborts in the head, in the body, and in a compressed response. */
     private static void abort(int port) {
         ScriptedClient.connect(port).send("GET / HT").reset();
         ScriptedClient.connect(port).send(post("/mirrored").substring(0, 30_000)).close();
@@ -93,7 +93,7 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
                 .reset();
     }
 
-    /** More pages than it holds, each twice; a third answer is left unread. */
+    /** Requests more pages than the cache holds, each twice, and leaves a third response unread. */
     private void askCache() {
         String request = get("/cached/" + ThreadLocalRandom.current().nextInt(30));
         try (Wire client = ScriptedClient.connect(clearPort)) {
@@ -105,7 +105,7 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
         }
     }
 
-    /** Each is left in the body, left in the answer, and heard to the end. */
+    /** For each protocol, aborts in the body, aborts in the response, and reads a complete response. */
     private void askOtherProtocols() {
         for (String path : List.of("/fcgi", "/multiplexed", "/shared")) {
             ScriptedClient.connect(clearPort).send(post(path).substring(0, 30_000)).close();
@@ -138,7 +138,7 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
         client.send(Frames.frame(Frames.RST_STREAM, 0, 1, Frames.number(8))).reset();
     }
 
-    /** Whatever comes of it, it ends. */
+    /** Sends a request to the crashing servers. Any outcome is acceptable as long as it terminates. */
     private void askMortals() {
         try (Wire client = ScriptedClient.connect(clearPort)) {
             client.send(

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code -x}: a new process serves from the listening sockets of the former one. */
+/** Tests {@code -x}, with which a new process takes over the listening sockets of the previous one. */
 class SocketHandoverTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
     private static final int CLIENTS = 4;
@@ -51,16 +51,17 @@ class SocketHandoverTest {
 
     @Test
     void takingOver_connectionsInTheKernelsQueue_areServedByTheNewProcess() throws Exception {
-        // More than one message has room for; an abstract name cannot be bound twice.
+        // More sockets than fit in one message; an abstract name cannot be bound twice.
         String many =
                 IntStream.range(0, 260)
                         .mapToObj(i -> " bind abns@" + folder.getFileName() + i + "\n")
                         .collect(Collectors.joining());
         try (var old = ServerUnderTest.start(configuration("old") + many)) {
-            // Sockets that it has passed on go on listening when it pauses.
+            // Sockets that were handed over keep listening when the old process pauses.
             SocketTransfer.fetch(socket()).close();
             old.server()
-                    .command("disable frontend fe; show sess"); // the second waits for each loop
+                    // the second call waits for every loop
+                    .command("disable frontend fe; show sess");
             List<Wire> waiting =
                     IntStream.range(0, 10)
                             .mapToObj(_ -> ScriptedClient.connect(port).send(GET))
@@ -157,7 +158,7 @@ class SocketHandoverTest {
         assertThat(answers).containsOnlyKeys("haproxy", "first", "second");
     }
 
-    /** Paced, so that a slow machine does not run out of ports. */
+    /** Generates paced load, so that a slow machine does not run out of ports. */
     private void load() {
         try {
             while (!enough) {
@@ -169,7 +170,7 @@ class SocketHandoverTest {
         }
     }
 
-    /** The body, or what went wrong. */
+    /** Returns the response body, or a description of the failure. */
     private String ask() {
         try (Wire client = ScriptedClient.connect(port)) {
             return client.send(GET).readToEnd().replaceFirst("(?s).*\r\n\r\n", "");

@@ -10,7 +10,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code SIGUSR1} does to listeners and to connections without a request. */
+/** Tests the effect of {@code SIGUSR1} on listeners and idle connections. */
 class SoftStopTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
 
@@ -41,7 +41,7 @@ class SoftStopTest {
         return client;
     }
 
-    /** Returns when each loop has heard of it. */
+    /** Starts draining and returns once every loop has processed it. */
     private static void drain(ServerUnderTest proxy) {
         proxy.server().drain();
         proxy.server().command("show sess");

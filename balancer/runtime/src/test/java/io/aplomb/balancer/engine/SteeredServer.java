@@ -9,13 +9,13 @@ import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.util.List;
 
-/** A load balancer with one frontend, and short ways to steer and ask it, for tests. */
+/** Test fixture for a load balancer with one frontend, with shortcuts for commands and requests. */
 final class SteeredServer implements AutoCloseable {
     private final int port = Ports.free();
     private final String global;
     private final ServerUnderTest proxy;
 
-    /** Requests go to the backend their path names, else to {@code be}, whose lines these are. */
+    /** Starts it with the given lines for backend {@code be}. Requests go to the backend named in their path, or else to {@code be}. */
     SteeredServer(String backend) throws ServerStartException {
         this("maxconn 100", backend);
     }
@@ -40,7 +40,7 @@ final class SteeredServer implements AutoCloseable {
                         .formatted(port, backend);
     }
 
-    /** A server that answers each request with its name. */
+    /** Starts a server that responds to every request with its name. */
     static ScriptedServer origin(String name) {
         return ScriptedServer.answering(response(name));
     }
@@ -79,7 +79,7 @@ final class SteeredServer implements AutoCloseable {
         }
     }
 
-    /** A column of {@code show stat} for a server of {@code be}; empty when there is none. */
+    /** Returns a {@code show stat} column for a server of {@code be}, or an empty string. */
     String stat(String name, String column) {
         List<String> lines = command("show stat").lines().toList();
         int index = List.of(lines.getFirst().split(",", -1)).indexOf(column);

@@ -8,7 +8,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code tune.stick-counters}, which the HAProxy that judges scripts does not have yet. */
+/** Tests {@code tune.stick-counters}, which the reference HAProxy version does not support yet. */
 @Timeout(60)
 class StickCountersTest {
 

@@ -6,7 +6,7 @@ import io.aplomb.testkit.Ports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What becomes of stick tables when the program or its configuration is replaced. */
+/** Tests that stick tables survive a process upgrade or a reload. */
 @Timeout(60)
 class TableHandoverTest {
 

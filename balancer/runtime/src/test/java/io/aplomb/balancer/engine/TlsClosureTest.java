@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TlsClosureTest {
-    /** Far more than the kernel's buffers hide. */
+    /** Far more than the kernel can buffer. */
     private static final int MAX_MIB = 256;
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class TlsClosureTest {
             } else {
                 plain.finishSending();
             }
-            Patience.pause(100); // the proxy reads no more: only a write meets the reset
+            Patience.pause(100); // the proxy has stopped reading, so only a write detects the reset
             plain.reset();
             assertThatThrownBy(() -> pour(server)).isInstanceOf(UncheckedIOException.class);
         }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is agreed on when the proxy is its own server, as both of its sides tell. */
+/** Tests TLS negotiation with the proxy connecting to itself, as reported by both sides. */
 @Timeout(180)
 class TlsNegotiationTest {
     private static final String SITE = ServerUnderTest.certificate("site-pkcs1.pem");
@@ -124,12 +124,12 @@ class TlsNegotiationTest {
         assertThat(ask(minimum, "no-tlsv10", "no-tlsv13")).startsWith(REFUSED);
     }
 
-    /** Asked again where the server's reset overtakes its alert. */
+    /** Repeats the request if the server's reset overtakes its alert. */
     @Test
     void server_refusingUsAfterTheHandshake_isToldInTheErrors() throws Exception {
         try (var _ = start("", "verify required ca-file ROOT", "")) {
             Patience.await(
-                    "the alert is told",
+                    "the alert is reported",
                     () ->
                             ask().contains(
                                             "err=43 error:0A00045C:SSL routines::tlsv13 alert certificate required"),

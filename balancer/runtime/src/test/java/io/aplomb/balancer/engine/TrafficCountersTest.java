@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** What traffic counts where; the figures are those HAProxy 2.6 showed for the same traffic. */
+/** Tests the traffic counters against the values that HAProxy 2.6 showed for the same traffic. */
 class TrafficCountersTest {
-    /** By so much HAProxy counts a head of one field longer than it is. */
+    /** Bytes that HAProxy counts in addition to the wire size of a head with one field. */
     private static final int HTX_EXTRA_BYTES = 11;
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** HTTP/2 on one connection, in the notation of {@code transcripts/README.md}. */
+/** Encoder and matcher for HTTP/2 frames in the notation of {@code transcripts/README.md}. */
 final class TranscriptFrames {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final String PREFACE_MARK = "{PRI}";
@@ -42,7 +42,7 @@ final class TranscriptFrames {
                 .replaceAll(frame -> Matcher.quoteReplacement(encode(frame)));
     }
 
-    /** Reads as many frames as the text has. Only the order within each stream counts. */
+    /** Reads as many frames as the text contains and compares them. Only the order within each stream matters. */
     static void expect(Wire wire, String text) {
         if (text.startsWith(PREFACE_MARK)) {
             wire.expect(PREFACE);
@@ -121,7 +121,7 @@ final class TranscriptFrames {
         return String.join(" ", words);
     }
 
-    /** The proxy uses no dynamic table, so each block stands for itself. */
+    /** Decodes a field block on its own, since the proxy uses no dynamic table. */
     private static String fields(ByteBuf block) {
         List<String> fields = new ArrayList<>();
         try {

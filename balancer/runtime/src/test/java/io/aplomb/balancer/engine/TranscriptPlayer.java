@@ -23,7 +23,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Is client, server and syslog server to a load balancer as the steps of a transcript say. */
+/** Player that acts as client, server and syslog server of a load balancer, following the steps of a transcript. */
 final class TranscriptPlayer implements AutoCloseable {
     /** Reached only on failure. */
     private static final int PATIENCE_MS = 60_000;
@@ -49,7 +49,7 @@ final class TranscriptPlayer implements AutoCloseable {
         syslog.setSoTimeout(PATIENCE_MS);
     }
 
-    /** The text with this run's addresses in the places of their marks. */
+    /** Replaces the placeholders in a text with this run's addresses. */
     String filled(String text) {
         return INCLUDED.matcher(text)
                 .replaceAll(found -> pem(found.group(1)))
@@ -93,7 +93,7 @@ final class TranscriptPlayer implements AutoCloseable {
     }
 
     private void connect(String who) {
-        // The origin's port was free at every address.
+        // The origin's port was free on every address.
         String address = who.equals("admin") ? "127.0.0.3" : "127.0.0.2";
         clients.add(ScriptedClient.connect(new InetSocketAddress(address, origin.port())));
         latest.put(who, clients.getLast());

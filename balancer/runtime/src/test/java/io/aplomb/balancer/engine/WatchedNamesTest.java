@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Servers go where their names say, by a real name server. */
+/** Tests that server addresses follow DNS, using a real name server. */
 @Timeout(60)
 class WatchedNamesTest {
 
@@ -271,7 +271,7 @@ class WatchedNamesTest {
                 () -> servers(proxy).toString());
     }
 
-    /** The address of each server, or that it waits for one; 64 only says it was renamed. */
+    /** Returns each server's address, or that it is waiting for one. State flag 64 only means that it was renamed. */
     private static List<String> servers(ServerUnderTest proxy) {
         return proxy.server()
                 .command("show servers state app")

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What HAProxy 2.6 says about connections whose PROXY header never comes right. */
+/** Tests that a missing or invalid PROXY protocol header is logged as HAProxy 2.6 does. */
 @Timeout(60)
 class FailedHandshakeTest {
 
@@ -69,7 +69,7 @@ class FailedHandshakeTest {
                         .formatted(mode, timeout));
     }
 
-    /** The log line once the proxy has closed. */
+    /** Returns the log line after the proxy has closed the connection. */
     private static String after(RunningProxy proxy, String sent) {
         try (Wire client = proxy.connect("f")) {
             client.send(sent);
@@ -78,7 +78,7 @@ class FailedHandshakeTest {
         }
     }
 
-    /** The log line once the client has closed. */
+    /** Returns the log line after the client has closed the connection. */
     private static String afterEnd(RunningProxy proxy, String sent) {
         try (Wire client = proxy.connect("f")) {
             client.send(sent);

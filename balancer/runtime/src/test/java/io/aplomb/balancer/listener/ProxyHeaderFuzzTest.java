@@ -20,14 +20,9 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Fuzz target for PROXY protocol headers. The committed inputs run with every build; to search for
- * new ones set {@code JAZZER_FUZZ=1} and run this class alone.
- *
- * <p>The first byte of an input is the size of the pieces in which the rest arrives.
- */
+/** Fuzz target for PROXY protocol headers. Every build replays the committed inputs; to search for new ones, set {@code JAZZER_FUZZ=1} and run this class alone. <p>The first input byte is the size of the pieces in which the rest arrives. */
 class ProxyHeaderFuzzTest {
-    /** What the session behind the reader sees. */
+    /** Events and data that the handler after the reader receives. */
     private record Seen(List<Object> events, String payload, boolean open) {}
 
     private static List<Path> inputs() throws IOException {

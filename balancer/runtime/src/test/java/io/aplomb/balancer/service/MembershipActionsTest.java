@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the console asks for, done to a load balancer that runs. */
+/** Tests the console's server and backend actions on a running load balancer. */
 class MembershipActionsTest {
     private ProxyServer server;
 

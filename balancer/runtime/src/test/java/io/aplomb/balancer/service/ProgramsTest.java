@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The processes of {@code program} sections. */
+/** Tests the processes of {@code program} sections. */
 class ProgramsTest {
     private final CompletableFuture<Integer> failure = new CompletableFuture<>();
     private final Programs programs = new Programs(Path.of("/"), failure::complete);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who waits where, and who gets a slot. */
+/** Tests which queue a request enters and which request gets a free slot. */
 class QueueTest {
 
     private final List<String> events = new ArrayList<>();
@@ -88,7 +88,7 @@ class QueueTest {
         }
     }
 
-    /** As when another loop gives a slot back just before the second request enters the queue. */
+    /** Simulates another loop releasing a slot just before the second request enters the queue. */
     @Test
     void slotFreedUnnoticed_goesToWhoWaitsLongest() {
         try (var proxy = proxy("server a 127.0.0.1:9")) {

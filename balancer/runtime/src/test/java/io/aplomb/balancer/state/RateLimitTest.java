@@ -47,7 +47,7 @@ class RateLimitTest {
         assertThat(rate.delayMs(3)).isEqualTo(1);
     }
 
-    /** How many events pass at that time. */
+    /** Returns the number of events allowed at the given time. */
     private int passed(long nowMs) {
         int count = 0;
         while (count < 1_000 && rate.delayMs(nowMs) == 0) {

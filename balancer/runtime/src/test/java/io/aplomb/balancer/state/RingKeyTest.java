@@ -6,7 +6,7 @@ import io.aplomb.balancer.engine.RunningProxy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where servers stand on the ring of consistent hashing. */
+/** Tests the positions of servers on the consistent hash ring. */
 class RingKeyTest {
 
     @Test

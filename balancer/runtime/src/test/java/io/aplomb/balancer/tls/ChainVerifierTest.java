@@ -15,7 +15,7 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.NameConstraints;
 import org.junit.jupiter.api.Test;
 
-/** Chains that must not pass; faults are written as number@depth. */
+/** Tests chains that must fail verification. Errors are written as code@depth. */
 class ChainVerifierTest {
 
     @Test

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks over TLS against a server of the JDK that has the certificate of www.example.test. */
+/** Runs TLS checks against a JDK server that has the certificate of www.example.test. */
 @Timeout(60)
 final class CheckTlsTest {
 
@@ -68,7 +68,7 @@ final class CheckTlsTest {
         assertThat(shakeHands(settings, null, true)).isEqualTo("CN=other.example.test");
     }
 
-    /** Returns the subject of the certificate that the server saw, empty for none. */
+    /** Returns the subject of the certificate that the server saw, or an empty string. */
     private static String shakeHands(TlsClient client, @Nullable String name, boolean asks)
             throws Exception {
         CheckTls settings = settings(client);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientHelloTest {
 
-    /** Of the record and of the message. */
+    /** Combined size of the record header and the handshake message header. */
     private static final int HEADER_BYTES = 9;
 
     @Test

@@ -19,7 +19,7 @@ import org.bouncycastle.operator.OutputEncryptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files that go with certificates. */
+/** Tests the auxiliary files of certificates. */
 class CompanionFilesTest {
 
     @TempDir private Path folder;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The JDK's engines, which serve where BoringSSL is not to be had. */
+/** Tests the JDK's engines, which are used if BoringSSL is unavailable. */
 class EngineFactsTest {
 
     private static final int ROUNDS = 50;

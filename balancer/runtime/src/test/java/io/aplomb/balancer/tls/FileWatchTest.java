@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that change on disk, each as a renewing program changes them. */
+/** Tests the ways in which certificate renewal tools change files on disk. */
 class FileWatchTest {
 
     private static final String SITE = "CN=www.example.test";
@@ -25,7 +25,7 @@ class FileWatchTest {
         assertThat(watched.shown()).isEqualTo(OTHER);
     }
 
-    /** Kubernetes replaces the link {@code ..data} to the folder that holds the files. */
+    /** Kubernetes replaces the {@code ..data} link to the directory that holds the files. */
     @Test
     void linkOnTheWayToTheFile_thatLeadsElsewhere_isFollowed() throws Exception {
         Files.createDirectories(folder.resolve("v1"));
@@ -78,13 +78,13 @@ class FileWatchTest {
 
     private record Watched(LoadedTlsContexts contexts, FileWatch watch) {
 
-        /** A file is taken over when it stayed the same from one look to the next. */
+        /** Polls twice, since a file is reloaded only after it is unchanged between two polls. */
         void twoLooks() {
             watch.look();
             watch.look();
         }
 
-        /** To a client that asks for the other site. */
+        /** Returns the name in the certificate presented to a client that requests the other site. */
         String shown() throws Exception {
             return LoadedTlsContextsTest.shownBy(contexts, "other.example.test");
         }

@@ -33,7 +33,7 @@ import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate made for a test, with its key. */
+/** A certificate generated for a test, with its key. */
 record Issued(X509Certificate certificate, PrivateKey key) {
 
     static final Instant NOW = Instant.now();
@@ -50,9 +50,7 @@ record Issued(X509Certificate certificate, PrivateKey key) {
                 Extension.basicConstraints, true, new BasicConstraints(allowedBelow));
     }
 
-    /**
-     * @param days until it ends, negative for one that has
-     */
+    /** Issues a certificate signed by this one. @param days days until it expires; negative for an expired one */
     Issued issue(String name, int days, Extension... extensions) throws Exception {
         return make(name, this, days, List.of(extensions));
     }
@@ -66,7 +64,7 @@ record Issued(X509Certificate certificate, PrivateKey key) {
                                 .build(signer(key)));
     }
 
-    /** An OCSP response that says "good". */
+    /** Returns an OCSP response with status "good" for the other certificate. */
     byte[] vouchFor(Issued other, int days) throws Exception {
         CertificateID id = new Stapling(true, certificate, null).id(List.of(other.certificate));
         BasicOCSPResp basic =

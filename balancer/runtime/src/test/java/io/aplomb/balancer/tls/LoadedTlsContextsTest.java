@@ -27,7 +27,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Real handshakes in memory between the two sides we make. */
+/** Runs real in-memory handshakes between the proxy's client and server contexts. */
 final class LoadedTlsContextsTest {
 
     private static final SourcePosition LINE = new SourcePosition("test.cfg", 7, 5);
@@ -130,7 +130,7 @@ final class LoadedTlsContextsTest {
         shuttle(serverEnd, clientEnd);
         assertThat(near.engine().getSession().getPeerPrincipal().getName()).isEqualTo("CN=proof");
 
-        // The request comes in one packet with the end of the handshake.
+        // The request arrives in the same packet as the end of the handshake.
         clientEnd.writeOutbound(Unpooled.copyInt(1));
         serverEnd.writeInbound(
                 Unpooled.wrappedBuffer(clientEnd.outboundMessages().toArray(ByteBuf[]::new)));
@@ -356,14 +356,14 @@ final class LoadedTlsContextsTest {
         return java.nio.file.Files.readString(Path.of(file(name)));
     }
 
-    /** Of one listener with these certificates, and a careless client. */
+    /** Loads contexts for one listener with these certificates and a client that does not verify. */
     static LoadedTlsContexts contexts(Path certificates) throws TlsLoadException {
         return LoadedTlsContexts.load(
                 List.of(bind(List.of(certificates.toString()), false)),
                 List.of(target(careless())));
     }
 
-    /** The name in the certificate that a client is shown, and nothing else of it. */
+    /** Returns the name in the certificate presented to a client. */
     static String shownBy(LoadedTlsContexts contexts, String serverName) throws Exception {
         Bind bind = contexts.binds().getFirst();
         return "CN=" + subject(handshakes(contexts, bind, target(careless()), serverName).client());
@@ -386,10 +386,10 @@ final class LoadedTlsContextsTest {
         return handshakes(bind, client, name).client();
     }
 
-    /** What both saw. */
+    /** The handshake details of both sides. */
     private record Facts(TlsSessionFacts client, TlsSessionFacts server) {}
 
-    /** Shuttles bytes between both ends until the client is done, and once more. */
+    /** Transfers bytes between both ends until the client has finished, and then once more. */
     private static Facts handshakes(Bind bind, TlsClient client, @Nullable String name)
             throws Exception {
         Server target = target(client);

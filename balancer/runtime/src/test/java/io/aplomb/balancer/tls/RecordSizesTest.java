@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** {@code tune.ssl.maxrecord} and {@code tune.idletimer}. */
+/** Tests {@code tune.ssl.maxrecord} and {@code tune.idletimer}. */
 class RecordSizesTest {
     @Test
     void records_ofALongTransfer_growAndShrinkAfterAPause() {

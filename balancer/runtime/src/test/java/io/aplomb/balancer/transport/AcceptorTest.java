@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class AcceptorTest {
 
-    @SuppressWarnings("NullAway.Init") // by each test, for its transport
+    @SuppressWarnings("NullAway.Init") // set by each test, for its transport
     private Loops loops;
 
-    /** For each connection the time of its round, which stands still within one. */
+    /** The loop time of each connection, which is constant within a round. */
     private final BlockingQueue<Long> rounds = new LinkedBlockingQueue<>();
 
     @AfterEach

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Order, batches and times of one loop's events, on a clock of the test's own. */
+/** Tests the ordering, batching and timing of one loop's events, with a fake clock. */
 class RunQueueTest {
     private final StringBuilder done = new StringBuilder();
     private long nowNs;

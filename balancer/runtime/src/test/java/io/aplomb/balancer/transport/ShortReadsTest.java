@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A socket that has come to be told of edges only still loses no input, and no end. */
+/** Tests that a socket switched to edge triggering loses neither input nor the end of input. */
 @Timeout(60)
 class ShortReadsTest {
 
@@ -49,7 +49,7 @@ class ShortReadsTest {
         origin.close();
     }
 
-    /** What is sent meanwhile comes as one event. */
+    /** Blocks the loop, so that everything sent meanwhile arrives as one event. */
     private void whileTheLoopIsBusy(Sending sending) throws IOException {
         CompletableFuture<Boolean> busy = new CompletableFuture<>();
         CompletableFuture<Boolean> sent = new CompletableFuture<>();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a configuration asks of sockets, read back from the kernel or seen by the peer. */
+/** Tests configured socket options by reading them back from the kernel or observing them at the peer. */
 class SocketOptionsTest {
 
     private static final int SOL_SOCKET = 1;
@@ -43,14 +43,14 @@ class SocketOptionsTest {
         origin.close();
     }
 
-    /** Lines are divided by semicolons. */
+    /** Builds a configuration from semicolon-separated lines. */
     private String config(String global, String bind, String server, String section) {
         return "global;%s;listen f;bind 127.0.0.1:1 %s;server s 127.0.0.1:%d %s;%s;"
                 .formatted(global, bind, origin.port(), server, section)
                 .replace(';', '\n');
     }
 
-    /** The sockets of this process with these two ends; no remote one for those that listen. */
+    /** Returns this process's sockets with these endpoints. Listening sockets have no remote one. */
     private static List<Socket> sockets(SocketAddress local, @Nullable SocketAddress remote)
             throws IOException {
         List<Socket> found = new ArrayList<>();
@@ -64,7 +64,7 @@ class SocketOptionsTest {
                         found.add(each);
                     }
                 } catch (ChannelException | IOException _) {
-                    // No socket, or somebody else's that has closed.
+                    // Not a socket, or an unrelated one that has closed.
                 }
             }
         }
@@ -82,7 +82,7 @@ class SocketOptionsTest {
         return sockets(proxy.engine().addresses("f").getFirst(), null);
     }
 
-    /** The server's end of a request that has arrived. */
+    /** Returns the server's end of a request that has arrived. */
     private Wire asked(Wire client) {
         client.send(GET);
         Wire server = origin.accept();
@@ -90,9 +90,7 @@ class SocketOptionsTest {
         return server;
     }
 
-    /**
-     * TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT, TCP_USER_TIMEOUT; the buffers, which Linux doubles.
-     */
+    /** Returns TCP_KEEPIDLE, TCP_KEEPINTVL, TCP_KEEPCNT, TCP_USER_TIMEOUT and the buffer sizes, which Linux doubles. */
     private static List<Integer> figures(Socket socket) throws IOException {
         return List.of(
                 socket.getIntOpt(IPPROTO_TCP, 4),

@@ -15,10 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Source addresses and foreign ones. The origin is a frontend that tells whom it sees, in a network
- * namespace which delivers 198.51.100.0/24 to itself by a rule, without owning an address of it.
- */
+/** Tests source addresses, including non-local ones. The origin is a frontend that reports the client address it sees, in a network namespace that routes 198.51.100.0/24 to itself without owning any of those addresses. */
 class TransparentProxyTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nhost: a\r\n\r\n";
@@ -145,7 +142,7 @@ class TransparentProxyTest {
         }
     }
 
-    /** With the cookie of the first, later connections are there before their handshake. */
+    /** With the cookie from the first connection, later ones are usable before their handshake completes. */
     @Test
     void fastOpen_withACookie_isAnswered() throws Exception {
         ip("netns exec %s sysctl -q net.ipv4.tcp_fastopen=3");

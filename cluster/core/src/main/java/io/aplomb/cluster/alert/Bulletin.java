@@ -7,44 +7,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What the cluster has to tell, as a part of what is agreed on: so a new leader knows what the old
- * one did not tell.
- *
- * @param last the number of the newest news
- * @param clockMs the latest time that anything was noted with, in milliseconds since 1970
- * @param waiting what somebody was not told yet, the oldest first
- * @param open incidents that go on
- * @param told for each recipient of the configuration the last news it was told
- */
+/** Immutable log of undelivered alerts. It is part of the replicated state, so a new leader knows what its predecessor did not deliver. @param last the sequence number of the newest record @param clockMs the latest timestamp of any record, in milliseconds since the epoch @param waiting the records not yet delivered to every recipient, oldest first @param open the open incidents @param told for each configured recipient, the number of the last record delivered to it */
 public record Bulletin(
         long last, long clockMs, List<News> waiting, List<Incident> open, Map<String, Long> told) {
 
-    /** Nothing happened yet. */
+    /** The log of a cluster in which nothing has happened. */
     public static final Bulletin EMPTY = new Bulletin(0, 0, List.of(), List.of(), Map.of());
 
-    /** So much bad news at once is one piece of bad news; older ones are dropped untold. */
+    /** Limit on pending records. Beyond it the oldest are dropped undelivered; so many at once are a single outage anyway. */
     static final int MAX_WAITING = 1000;
 
-    /** More incidents than this at once are not followed. */
+    /** Limit on open incidents. Beyond it the oldest are no longer tracked. */
     static final int MAX_OPEN = 200;
 
-    /** Keeps copies. */
+    /** Copies the collections. */
     public Bulletin {
         waiting = List.copyOf(waiting);
         open = List.copyOf(open);
         told = Collections.unmodifiableMap(new LinkedHashMap<>(told));
     }
 
-    /** Whether anybody is to be told anything. */
+    /** Returns whether any recipient is configured. */
     public boolean hasRecipients() {
         return !told.isEmpty();
     }
 
-    /**
-     * The same for these recipients. A new one is told what happens from now on. Without any,
-     * nothing is kept but the numbers.
-     */
+    /** Returns a copy for the given recipients. A new recipient receives only future records. With no recipients, only the counters are kept. */
     public Bulletin forRecipients(Set<String> keys) {
         if (keys.equals(told.keySet())) {
             return this;
@@ -55,7 +43,7 @@ public record Bulletin(
                 .pruned();
     }
 
-    /** The same when recipients were told up to these numbers. */
+    /** Returns a copy with the recipients' delivery offsets advanced to the given record numbers. */
     public Bulletin told(Map<String, Long> marks) {
         Map<String, Long> changed = new LinkedHashMap<>(told);
         marks.forEach(
@@ -75,11 +63,7 @@ public record Bulletin(
                 told);
     }
 
-    /**
-     * One more.
-     *
-     * @param incident 0 for what stands for itself, -1 for a cause
-     */
+    /** Returns a copy with a record appended. @param incident the id of the incident it belongs to, 0 for a standalone event, or -1 if it starts an incident */
     Bulletin with(Happening what, long atMs, long incident) {
         long number = last + 1;
         News news = new News(number, atMs, what, incident < 0 ? number : incident);
@@ -90,7 +74,7 @@ public record Bulletin(
         return new Bulletin(number, Math.max(clockMs, atMs), kept, open, told);
     }
 
-    /** The same with other incidents. */
+    /** Returns a copy with the open incidents replaced. */
     Bulletin withOpen(List<Incident> changed) {
         List<Incident> kept =
                 changed.size() <= MAX_OPEN
@@ -103,7 +87,7 @@ public record Bulletin(
         return withOpen(open.stream().filter(each -> each.id() != ended.id()).toList());
     }
 
-    /** The same with an incident as it is now. */
+    /** Returns a copy in which the given incident replaces the one with the same id. */
     Bulletin with(Incident changed) {
         return withOpen(
                 open.stream().map(each -> each.id() == changed.id() ? changed : each).toList());

@@ -15,20 +15,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells causes from consequences: one cause is one alarm, what comes of it belongs to it.
+ * Groups events into incidents, so that one root cause raises one alarm and its consequences are attached to it.
  *
  * <pre>
- *   cause                        its consequences                            it is over
- *   a node is lost or fenced     its fencing, whatever is started, stopped,  the node is there again and all that ran
- *                                promoted until all runs again that ran      there alone runs; before that "restored"
- *                                there alone                                 when only the node is missing
- *   an operation fails           further failures of the resource and of     it runs again, as does what needs it and
- *                                those that need it; operations meanwhile    failed with it
- *   fencing fails                further attempts                            it succeeds, or the node is there again
+ *   cause             consequences                       ends when
+ *   a node is lost    its fencing, and all operations    the node is back and the resources
+ *   or fenced         until the resources that ran       that ran only there run again
+ *                     only there run again               ("restored" while the node is away)
+ *   an operation      further failures of the resource   the resource runs again, as do the
+ *   fails             and its dependents; operations     dependents that failed with it
+ *                     in the meantime
+ *   fencing fails     further attempts                   it succeeds, or the node is back
  * </pre>
  *
- * <p>What needs another follows from groups, orders and colocations ({@link Situation#needs}), as
- * the dependencies of Mon (mon(8), {@code depend}). Pure; the same on every node.
+ * <p>Dependencies come from groups, ordering and colocation constraints ({@link Situation#needs}), like
+ * {@code depend} in mon(8). Pure, so every node computes the same result.
  */
 public final class Causes {
     private static final long CAUSE = -1;
@@ -36,7 +37,7 @@ public final class Causes {
 
     private Causes() {}
 
-    /** The bulletin with something that happened, and with what that means for open incidents. */
+    /** Returns the log with an event appended and the open incidents updated accordingly. */
     public static Bulletin noted(Bulletin before, Happening what, long atMs, Situation situation) {
         if (!before.hasRecipients()) {
             return before;
@@ -55,7 +56,7 @@ public final class Causes {
         };
     }
 
-    /** The bulletin after a change of configuration or membership. */
+    /** Returns the log with the open incidents re-evaluated after a configuration or membership change. */
     public static Bulletin reviewed(Bulletin before, long atMs, Situation situation) {
         Bulletin now = before;
         long at = atMs > 0 ? atMs : before.clockMs();
@@ -189,7 +190,7 @@ public final class Causes {
         return now;
     }
 
-    /** What could not be stopped is stopped; whether it starts elsewhere is another matter. */
+    /** Returns whether a resource that failed to stop or demote has now stopped, whether or not it starts elsewhere. */
     private static boolean isDoneAfterAll(Incident incident, Operated operated) {
         return incident.isAbout(Kind.RESOURCE, operated.resource())
                 && Set.of("stop", "demote").contains(incident.operation())
@@ -197,7 +198,7 @@ public final class Causes {
                 && operated.succeeded();
     }
 
-    /** That which misses the resource; else the newest in which something is missing. */
+    /** Returns the incident that waits for this resource, or else the newest one that waits for any resource. */
     private static long owner(Bulletin before, Operated operated) {
         long owner = NONE;
         for (Incident incident : before.open()) {
@@ -211,7 +212,7 @@ public final class Causes {
         return operated.intervalMs() > 0 ? NONE : owner;
     }
 
-    /** Counts of failures belong to the failure. */
+    /** Returns the incident of the failure that a fail-count or last-failure attribute refers to. */
     private static long owner(Bulletin before, String attribute) {
         int prefix =
                 attribute.startsWith("fail-count-")
@@ -230,7 +231,7 @@ public final class Causes {
                 .orElse(NONE);
     }
 
-    /** Nothing is missing any more but perhaps the node itself. */
+    /** Handles an incident whose resources all run again; its node may still be away. */
     private static Bulletin served(Bulletin before, Incident incident, Turn turn, long at) {
         return incident.kind() == Kind.NODE && !incident.nodeIsBack()
                 ? before.with(turned(incident, Turn.RESTORED), at, incident.id())

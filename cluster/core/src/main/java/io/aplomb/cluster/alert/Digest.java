@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** From news to what somebody is told who wants causes, not events. Pure. */
+/** Builds the messages for a recipient that groups alerts by cause. Pure. */
 final class Digest {
     private final Bulletin bulletin;
     private final Selection selection;
@@ -21,7 +21,7 @@ final class Digest {
         this.selection = selection;
     }
 
-    /** What of it is worth telling. */
+    /** Returns the records that this recipient should receive. */
     List<News> worth(List<News> all) {
         return all.stream().filter(news -> isWorth(news, all)).toList();
     }
@@ -40,7 +40,7 @@ final class Digest {
                 .orElseGet(() -> selection.wants(news.what()));
     }
 
-    /** The sort of event that began what this belongs to; empty where that is not known. */
+    /** Returns the category of the event that started the record's incident, or empty if it is unknown. */
     private Optional<Sort> cause(News news, List<News> all) {
         if (news.incident() == 0) {
             return Optional.empty();
@@ -66,7 +66,7 @@ final class Digest {
         };
     }
 
-    /** Whether it says no more than that consequences of something untold go on. */
+    /** Returns whether all the records are consequences of incidents that are still unresolved. */
     boolean isUnfinished(List<News> worth) {
         return worth.stream()
                 .allMatch(
@@ -85,10 +85,7 @@ final class Digest {
                 .anyMatch(each -> each.incident() == incident && each.what() instanceof Turned);
     }
 
-    /**
-     * One message for each incident, and one for the rest. What came about while one thing was put
-     * right, for no other reason, belongs to that.
-     */
+    /** Returns one message per incident, and one for the remaining records. If there is exactly one incident, standalone records are merged into it unless one of them is a node event. */
     List<Message> messages(List<News> worth) {
         Map<Long, List<News>> byIncident = new LinkedHashMap<>();
         worth.forEach(
@@ -107,7 +104,7 @@ final class Digest {
         return messages;
     }
 
-    /** A node that comes or goes as it should is a thing of its own. */
+    /** Returns whether the record is a node joining or leaving normally, which is reported separately. */
     private static boolean isOfItself(News news) {
         return news.what() instanceof NodeChanged;
     }

@@ -10,21 +10,17 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * An event by the names that Pacemaker's alerts use, without their prefix {@code CRM_alert_}.
- *
- * <p>Source: Pacemaker Explained, "Alerts"; values as observed of Pacemaker 2.1.5.
- */
+/** Converts an event to Pacemaker's alert variables, without their {@code CRM_alert_} prefix. <p>Source: Pacemaker Explained, "Alerts"; values as observed with Pacemaker 2.1.5. */
 public final class EventFields {
-    /** As fenced tells each fencing, whatever the action. */
+    /** The task name that pacemaker-fenced reports for every fencing action. */
     private static final String FENCING_TASK = "st_notify_fence";
 
-    /** What fencing that failed for no particular reason comes to there: -ENODATA. */
+    /** Pacemaker's return code for a fencing failure with no specific cause: -ENODATA. */
     private static final int FENCING_FAILED = -61;
 
     private EventFields() {}
 
-    /** The fields in a fixed order. */
+    /** Returns the fields in a fixed order. */
     public static Map<String, String> of(Happening what) {
         Map<String, String> fields = new LinkedHashMap<>();
         switch (what) {
@@ -80,7 +76,7 @@ public final class EventFields {
                 .formatted(fenced.action(), fenced.target(), by, fenced.by(), came);
     }
 
-    /** What an operation came to, in Pacemaker's words. */
+    /** Returns Pacemaker's description of an operation's result. */
     static String outcome(Operated operated) {
         return switch (operated.status()) {
             case 0 -> ExitCodes.meaning(operated.rc());

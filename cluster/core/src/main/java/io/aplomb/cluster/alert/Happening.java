@@ -2,17 +2,10 @@ package io.aplomb.cluster.alert;
 
 import java.util.Set;
 
-/** What happens in a cluster that somebody may want to be told. */
+/** A cluster event that can trigger an alert. Immutable. */
 public sealed interface Happening {
 
-    /**
-     * A node is there, or is there no longer.
-     *
-     * @param nodeId as Corosync and Pacemaker number nodes
-     * @param inOrder for one that is there no longer: it left as it was asked to
-     * @param cause in words; empty for one that is there
-     * @param alone what ran there and nowhere else
-     */
+    /** A node joined or left the cluster. @param nodeId the node's number, as in Corosync and Pacemaker @param there true if the node joined @param inOrder for a node that left: whether it shut down cleanly on request @param cause why the node left; empty if it joined @param alone the resources that ran only on this node */
     record NodeChanged(
             String node, int nodeId, boolean there, boolean inOrder, String cause, Set<Ran> alone)
             implements Happening {
@@ -21,16 +14,7 @@ public sealed interface Happening {
         }
     }
 
-    /**
-     * A node was fenced, or it was tried in vain.
-     *
-     * @param action {@code off}, {@code reboot}, {@code on}
-     * @param device what did it
-     * @param by the node that carried it out
-     * @param wasThere whether the cluster counted the node among those that are there
-     * @param detail why it failed; empty where it did not
-     * @param alone what ran there and nowhere else
-     */
+    /** A fencing attempt, successful or not. @param action {@code off}, {@code reboot} or {@code on} @param device the fence device used @param by the node that performed the fencing @param wasThere whether the cluster considered the target online @param detail the reason for the failure; empty on success @param alone the resources that ran only on the target */
     record Fenced(
             String target,
             String action,
@@ -41,7 +25,7 @@ public sealed interface Happening {
             String detail,
             Set<Ran> alone)
             implements Happening {
-        /** The device where a person said that the node is down. */
+        /** The device name recorded when an operator confirms that the node is down. */
         public static final String HUMAN = "human";
 
         public Fenced {
@@ -49,14 +33,7 @@ public sealed interface Happening {
         }
     }
 
-    /**
-     * An operation of a resource came to an end, or one that recurs has another result.
-     *
-     * @param status Pacemaker's {@code op-status}
-     * @param targetRc what was expected
-     * @param executedMs how long it ran
-     * @param reason what the agent said about it; may be empty
-     */
+    /** A resource operation finished, or the result of a recurring one changed. @param status Pacemaker's {@code op-status} @param targetRc the expected exit code @param executedMs the execution time @param reason the agent's exit reason; may be empty */
     record Operated(
             String node,
             String resource,
@@ -72,22 +49,22 @@ public sealed interface Happening {
         private static final int NOT_RUNNING = 7;
         private static final int PROMOTED = 8;
 
-        /** Whether it came to what was expected. */
+        /** Returns whether the operation had the expected result. */
         public boolean succeeded() {
             return status == 0 && rc == targetRc;
         }
 
-        /** Whether it asks, before anything was started, whether the resource is there. */
+        /** Returns whether this is a probe: a one-time monitor that detects the resource's initial state. */
         public boolean isProbe() {
             return operation.equals("monitor") && intervalMs == 0;
         }
 
-        /** A probe that found what it should, which is no news. */
+        /** Returns whether this is a probe with an unremarkable result, which triggers no alert. */
         public boolean isIdle() {
             return isProbe() && status == 0 && (rc == targetRc || rc == NOT_RUNNING);
         }
 
-        /** Whether the resource certainly runs now, in that role at least. */
+        /** Returns whether this result proves that the resource now runs in at least the given role. */
         boolean bringsUp(Ran ran) {
             boolean up =
                     switch (operation) {
@@ -102,37 +79,24 @@ public sealed interface Happening {
         }
     }
 
-    /**
-     * An attribute of a node.
-     *
-     * @param value empty where it is gone
-     */
+    /** A node attribute changed. @param value the new value; empty if the attribute was deleted */
     record AttributeChanged(String node, int nodeId, String name, String value)
             implements Happening {}
 
-    /**
-     * What an incident has come to: told to who is told causes, not events.
-     *
-     * @param subject the node or the resource it is about
-     * @param sinceMs when it began, in milliseconds since 1970
-     */
+    /** An incident changed state. Sent only to recipients that group alerts by cause. @param subject the affected node or resource @param sinceMs when the incident started, in milliseconds since the epoch */
     record Turned(Turn turn, Incident.Kind kind, String subject, long sinceMs)
             implements Happening {}
 
-    /** How an incident goes on. */
+    /** The new state of an incident. */
     enum Turn {
-        /** What ran on a lost node runs elsewhere; the node is still away. */
+        /** The resources of a lost node run elsewhere; the node is still away. */
         RESTORED,
-        /** The cause is gone. */
+        /** The cause is resolved. */
         RECOVERED,
-        /** Nobody wants any longer what was missing. */
+        /** The configuration no longer requires the missing node or resources. */
         DROPPED
     }
 
-    /**
-     * A resource that ran.
-     *
-     * @param promoted whether it did so as the promoted one
-     */
+    /** A resource that was running. @param promoted whether it was in the promoted role */
     record Ran(String resource, boolean promoted) {}
 }

@@ -5,16 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * A cause whose consequences go on.
- *
- * @param id the number of the news that began it
- * @param subject the node or the resource it is about
- * @param operation that failed; empty for a node
- * @param sinceMs when it began, in milliseconds since 1970
- * @param missing what has to run again before all is well
- * @param nodeIsBack whether a lost node is there again
- */
+/** An open incident: a failure whose consequences are not yet resolved. Immutable. @param id the number of the record that started it @param subject the affected node or resource @param operation the operation that failed; empty for a node @param sinceMs when it started, in milliseconds since the epoch @param missing the resources that must run again before it is resolved @param nodeIsBack whether the lost node has rejoined */
 public record Incident(
         long id,
         Kind kind,
@@ -24,9 +15,9 @@ public record Incident(
         List<Ran> missing,
         boolean nodeIsBack) {
 
-    /** What sort of cause. */
+    /** The kind of root cause. */
     public enum Kind {
-        /** A node was lost, or fenced. */
+        /** A node was lost or fenced. */
         NODE,
         /** A resource failed. */
         RESOURCE,
@@ -34,7 +25,7 @@ public record Incident(
         FENCING
     }
 
-    /** Keeps a copy. */
+    /** Copies the list. */
     public Incident {
         missing = List.copyOf(missing);
     }
@@ -51,7 +42,7 @@ public record Incident(
         return missing.stream().anyMatch(ran -> ran.resource().equals(resource));
     }
 
-    /** Whether it waits for nothing but the node's return, if at all. */
+    /** Returns whether no resource is missing; the node may still be away. */
     boolean isServed() {
         return missing.isEmpty();
     }

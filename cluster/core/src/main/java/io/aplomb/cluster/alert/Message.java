@@ -4,48 +4,43 @@ import io.aplomb.cluster.alert.Happening.Turned;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What a recipient is told at once.
- *
- * @param incident what it is about; 0 for what has no cause of its own
- * @param news in the order in which it happened, never empty
- */
+/** One notification to a recipient, covering one or more records. Immutable. @param incident the id of the incident it is about, or 0 for standalone events @param news the records in chronological order; never empty */
 public record Message(Status status, long incident, List<News> news) {
 
-    /** What sort of message. */
+    /** The kind of notification. */
     public enum Status {
-        /** Something broke. */
+        /** A failure started an incident. */
         ALARM,
-        /** What comes of it goes on. */
+        /** An open incident had further consequences. */
         UPDATE,
-        /** What ran on a lost node runs elsewhere; the node is still away. */
+        /** The resources of a lost node run elsewhere; the node is still away. */
         RESTORED,
-        /** All is well again. */
+        /** The incident is resolved. */
         RECOVERED,
-        /** Something happened, nothing broke. */
+        /** An event that is not a failure. */
         NOTICE;
 
-        /** As programs read it. */
+        /** Returns the lower-case name passed to scripts and webhooks. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Keeps a copy. */
+    /** Copies the list and rejects an empty one. */
     public Message {
         news = List.copyOf(news);
         if (news.isEmpty()) {
-            throw new IllegalArgumentException("a message says something");
+            throw new IllegalArgumentException("a message needs at least one record");
         }
     }
 
-    /** One event by itself. */
+    /** Creates a message for a single event. */
     public static Message of(News news) {
         return new Message(
                 news.isCause() ? Status.ALARM : Status.NOTICE, news.incident(), List.of(news));
     }
 
-    /** What matters most in it: how the incident turned out, else what happened first. */
+    /** Returns the main record: the last incident transition, or else the first record. */
     public News head() {
         return news.reversed().stream()
                 .filter(each -> each.what() instanceof Turned)

@@ -1,15 +1,8 @@
 package io.aplomb.cluster.alert;
 
-/**
- * Something that happened, at its place in the order of all that is told.
- *
- * @param number from 1, never given twice: by it a receiver knows what it was told already
- * @param atMs when, in milliseconds since 1970
- * @param incident the number of the news that caused this; its own number for a cause, 0 for what
- *     stands for itself
- */
+/** An event with its sequence number in the alert log. Immutable. @param number the unique sequence number, from 1, by which a receiver can detect duplicates @param atMs the time of the event, in milliseconds since the epoch @param incident the number of the record that caused this one; its own number for a root cause, 0 for a standalone event */
 public record News(long number, long atMs, Happening what, long incident) {
-    /** Whether others may come of it. */
+    /** Returns whether this record started an incident. */
     public boolean isCause() {
         return incident == number;
     }

@@ -7,17 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Somebody who is told, and how.
- *
- * @param key names it in the replicated state: the ids of alert and recipient
- * @param path of a script, or {@code aplomb:} and a way of ours
- * @param value whom to tell, in the sense of that way; empty for an alert without recipients
- * @param options instance attributes, those of the recipient before those of the alert
- * @param timeoutMs for one attempt
- * @param timestampFormat of strftime(3), with {@code %06N} for microseconds
- * @param byCause whether it is told causes, each with what came of it, instead of each event
- */
+/** An alert recipient and its delivery settings. Immutable. @param key its key in the replicated state: the ids of the alert and the recipient @param path the path of a script, or {@code aplomb:} followed by a built-in transport @param value the destination, as the transport interprets it; empty for an alert without recipients @param options the instance attributes; the recipient's override the alert's @param timeoutMs the timeout of one delivery attempt @param timestampFormat a strftime(3) format, with {@code %06N} for microseconds @param byCause whether events are grouped by root cause instead of sent one by one */
 public record Recipient(
         String key,
         String path,
@@ -28,16 +18,12 @@ public record Recipient(
         String timestampFormat,
         boolean byCause) {
 
-    /** Keeps a copy. */
+    /** Copies the options. */
     public Recipient {
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
     }
 
-    /**
-     * Somebody who is told by a program of ours that is no cluster, and selects by itself.
-     *
-     * @param way one of {@link AlertWays#names}
-     */
+    /** Creates a recipient for an Aplomb component outside the cluster, which does its own filtering. @param way one of {@link AlertWays#names} */
     public static Recipient direct(
             String way, String value, Map<String, String> options, long timeoutMs) {
         return new Recipient(
@@ -51,12 +37,12 @@ public record Recipient(
                 false);
     }
 
-    /** The way of ours by which it is told; empty for a script. */
+    /** Returns the name of the built-in transport, or empty for a script. */
     public Optional<String> way() {
         return AlertWays.of(path);
     }
 
-    /** An option. */
+    /** Returns an option's value, or empty if it is unset or blank. */
     public Optional<String> option(String name) {
         return Optional.ofNullable(options.get(name)).filter(value -> !value.isEmpty());
     }

@@ -13,12 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whom a configuration wants told.
- *
- * <p>Source: Pacemaker Explained, "Alerts": meta attributes {@code enabled}, {@code timeout},
- * {@code timestamp-format}; those of a recipient go before those of its alert.
- */
+/** Reads the alert recipients from a cluster configuration. <p>Source: Pacemaker Explained, "Alerts": meta attributes {@code enabled}, {@code timeout} and {@code timestamp-format}. A recipient's attributes override those of its alert. */
 public final class Recipients {
     private static final long TIMEOUT_MS = 30_000;
     private static final String TIMESTAMP = "%H:%M:%S.%06N";
@@ -26,7 +21,7 @@ public final class Recipients {
 
     private Recipients() {}
 
-    /** The keys of all, told or not. */
+    /** Returns the keys of all recipients, enabled or not. */
     public static Set<String> keys(Element configuration) {
         Set<String> keys = new LinkedHashSet<>();
         for (Element alert : alerts(configuration)) {
@@ -39,7 +34,7 @@ public final class Recipients {
         return keys;
     }
 
-    /** Those that are to be told at this moment. */
+    /** Returns the recipients that are currently enabled. */
     public static List<Recipient> of(Element configuration, RuleInput now) {
         List<Recipient> found = new ArrayList<>();
         for (Element alert : alerts(configuration)) {

@@ -4,17 +4,10 @@ import io.aplomb.cluster.model.Element;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Which sorts of events an alert is about.
- *
- * <p>Source: Pacemaker Explained, "Alert filters": without {@code select} all but attributes;
- * {@code select_attributes} without names means each.
- *
- * @param attributes names of attributes, empty for each
- */
+/** Filter for the categories of events that an alert receives. <p>Source: Pacemaker Explained, "Alert filters". Without {@code select}, all categories except attributes match; {@code select_attributes} without names matches every attribute. @param attributes the attribute names; empty for all */
 record Selection(Set<Sort> sorts, Set<String> attributes) {
 
-    /** As {@code CRM_alert_kind} has them. */
+    /** The values of {@code CRM_alert_kind}. */
     enum Sort {
         NODE,
         FENCING,
@@ -44,14 +37,14 @@ record Selection(Set<Sort> sorts, Set<String> attributes) {
                             .forEach(each -> attributes.add(each.attribute("name", "")));
                 }
                 default -> {
-                    // the schema allows nothing else
+                    // The schema allows no other element.
                 }
             }
         }
         return new Selection(sorts, attributes);
     }
 
-    /** Whether a happening is of a sort that is wanted. Turns of incidents are of their cause's. */
+    /** Returns whether the event passes the filter. An incident transition has the category of its root cause. */
     boolean wants(Happening what) {
         return switch (what) {
             case Happening.NodeChanged _ -> sorts.contains(Sort.NODE);

@@ -2,15 +2,15 @@ package io.aplomb.cluster.alert;
 
 import java.util.Set;
 
-/** What has to be known of a cluster to tell causes from consequences. */
+/** The view of the cluster that {@link Causes} needs to separate root causes from consequences. */
 public interface Situation {
 
-    /** Whether a node belongs to the cluster. */
+    /** Returns whether the node is a cluster member. */
     boolean isMember(String node);
 
-    /** Whether the configuration wants a resource to run. */
+    /** Returns whether the configuration requires the resource to run. */
     boolean isWanted(String resource);
 
-    /** All that a resource cannot run without, itself not among them. */
+    /** Returns the resource's direct and indirect dependencies, excluding itself. */
     Set<String> needs(String resource);
 }

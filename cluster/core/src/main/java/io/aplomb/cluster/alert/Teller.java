@@ -9,48 +9,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Decides what to tell whom next. Each recipient is told one thing after the other, in the order in
- * which things happened; none waits for another. From (bulletin, recipients, time) to deliveries.
- *
- * <p>Who wants events gets each by itself. Who wants causes gets a cause at once, and the rest when
- * all has been quiet for {@link #QUIET_NS}: what comes of a cause belongs to it.
- *
- * <p>Not for several threads at once.
- */
+/** Decides which alerts to deliver next, given the alert log, the recipients and the time. Each recipient receives its alerts one at a time and in order, independently of other recipients. <p>A per-event recipient receives each event separately. A recipient that groups by cause receives a root cause immediately, and its consequences after {@link #QUIET_NS} without a new event. <p>Not thread-safe. */
 public final class Teller {
-    /** After so long without more the story is told. */
+    /** Quiet period after which the collected consequences are delivered. */
     static final long QUIET_NS = 2_000_000_000L;
 
-    /** A story that does not end is told nevertheless. */
+    /** Maximum delay of a delivery when events keep arriving. */
     static final long LONGEST_NS = 15_000_000_000L;
 
-    /** Consequences without an end yet are told after this. */
+    /** Delay before the consequences of an unresolved incident are delivered. */
     static final long UNFINISHED_NS = 30_000_000_000L;
 
     private final Map<String, Long> marks = new HashMap<>();
     private final Set<String> underWay = new HashSet<>();
 
-    /** When this node knew of news first. */
+    /** When this node first saw each record, by record number. */
     private final Map<Long, Long> seenNs = new HashMap<>();
 
-    /**
-     * Something to tell.
-     *
-     * @param upTo the number of the last news that is told by it
-     */
+    /** Messages to send to one recipient. @param upTo the number of the last record that this delivery covers */
     public record Delivery(Recipient recipient, List<Message> messages, long upTo) {
         public Delivery {
             messages = List.copyOf(messages);
         }
     }
 
-    /**
-     * What is to be told now. Until {@link #finished} says so, a recipient has one delivery.
-     *
-     * @param recipients that want to be told at this moment
-     * @param nowNs by a clock that measures durations
-     */
+    /** Returns the deliveries to start now. A recipient gets no further delivery until {@link #finished} or {@link #givenUp} is called. @param recipients the currently enabled recipients @param nowNs the monotonic time */
     public List<Delivery> next(Bulletin bulletin, List<Recipient> recipients, long nowNs) {
         marks.keySet().retainAll(bulletin.told().keySet());
         seenNs.keySet().retainAll(numbers(bulletin));
@@ -74,19 +57,19 @@ public final class Teller {
         return numbers;
     }
 
-    /** A delivery came to an end, well or not: it is not tried again. */
+    /** Records that a delivery ended, successfully or not. It is not retried. */
     public void finished(Delivery delivery) {
         underWay.remove(delivery.recipient().key());
         marks.computeIfPresent(
                 delivery.recipient().key(), (_, mark) -> Math.max(mark, delivery.upTo()));
     }
 
-    /** A delivery was given up; another node tells it, or this one later. */
+    /** Records that a delivery was abandoned. Another node, or this one, will send it later. */
     public void givenUp(Delivery delivery) {
         underWay.remove(delivery.recipient().key());
     }
 
-    /** What was told and is not agreed on yet; empty where all is. */
+    /** Returns the delivery offsets that are ahead of the replicated log; empty if all are committed. */
     public Map<String, Long> untold(Bulletin bulletin) {
         Map<String, Long> ahead = new LinkedHashMap<>();
         bulletin.told()
@@ -133,7 +116,7 @@ public final class Teller {
         return new Delivery(recipient, List.of(), pending.getLast().number());
     }
 
-    /** Null while it is better to wait for more. */
+    /** Returns the next grouped delivery, or null to wait for more events. */
     private @org.jspecify.annotations.Nullable Delivery byCause(
             Bulletin bulletin, Recipient recipient, List<News> pending, long nowNs) {
         Digest digest = new Digest(bulletin, recipient.selection());
@@ -143,7 +126,7 @@ public final class Teller {
         }
         for (int i = 0; i < worth.size(); i++) {
             if (worth.get(i).isCause()) {
-                // what happened before it is told before it
+                // Deliver the records that precede a root cause first.
                 List<News> first = i == 0 ? worth.subList(0, 1) : worth.subList(0, i);
                 return new Delivery(recipient, digest.messages(first), first.getLast().number());
             }

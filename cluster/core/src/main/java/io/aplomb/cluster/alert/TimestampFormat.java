@@ -5,10 +5,7 @@ import java.time.ZonedDateTime;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Times as {@code timestamp-format} wants them: a format of strftime(3), and {@code %N} for
- * nanoseconds, {@code %06N} for as many digits of them (date(1), as Pacemaker has it).
- */
+/** Formatter for {@code timestamp-format}: a strftime(3) format, plus {@code %N} for nanoseconds and {@code %06N} for their first six digits, as in date(1) and Pacemaker. */
 final class TimestampFormat {
     private static final Pattern FRACTION = Pattern.compile("%%|%0?([1-9]?)N");
     private static final int DIGITS = 9;

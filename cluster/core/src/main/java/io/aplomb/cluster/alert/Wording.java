@@ -16,10 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Messages in words, English or French. Texts that come from elsewhere, such as what an agent says,
- * stay as they are. Pure.
- */
+/** Formats alert messages in English or French. External text, such as an agent's exit reason, is not translated. Immutable. */
 public final class Wording {
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT);
@@ -29,38 +26,36 @@ public final class Wording {
     private static final long MINUTE_MS = 60 * SECOND_MS;
     private static final long HOUR_MS = 60 * MINUTE_MS;
 
-    /** Why nodes go, as controllers have it. */
+    /** French translations of the causes that the controller records when a node leaves. */
     private static final Map<String, String> FRENCH =
             Map.of(
-                    "it is silent",
+                    "it is not responding",
                     "il se tait",
                     "its process is dead",
                     "son processus est mort",
-                    "it said goodbye",
+                    "it announced its shutdown",
                     "il a dit au revoir",
-                    "it left in order",
+                    "it shut down cleanly",
                     "comme demandé",
-                    "it is to be fenced",
+                    "it is scheduled for fencing",
                     "il doit être isolé",
                     "it was fenced",
                     "il a été isolé",
-                    "it has started anew",
+                    "it restarted",
                     "il a redémarré",
-                    "it stopped its resources itself, for its lease was over",
+                    "it stopped its resources because its lease expired",
                     "son bail étant échu, il a arrêté ses ressources lui-même");
 
     private final Language language;
     private final ZoneId zone;
 
-    /**
-     * @param zone of the times that are told
-     */
+    /** Creates a formatter. @param zone the time zone for timestamps */
     public Wording(Language language, ZoneId zone) {
         this.language = language;
         this.zone = zone;
     }
 
-    /** The language that an option of an alert asks for: English unless it says {@code fr}. */
+    /** Returns the language selected by an alert's option: French if it starts with {@code fr}, otherwise English. */
     public static Language language(String option) {
         return option.toLowerCase(Locale.ROOT).startsWith("fr")
                 ? Language.FRENCH
@@ -75,7 +70,7 @@ public final class Wording {
         return (isFrench() ? french : english).formatted(values);
     }
 
-    /** One line for all of it. */
+    /** Returns the one-line summary of a message. */
     public String subject(Message message) {
         String line = line(message.head());
         long more = message.news().size() - 1L;
@@ -86,7 +81,7 @@ public final class Wording {
                 + (several ? say(" (and %d more)", " (et %d autres)", more) : "");
     }
 
-    /** What sort of message, in a word or two. */
+    /** Returns the localized label of a status. */
     String status(Status status) {
         return switch (status) {
             case ALARM -> say("ALARM", "ALERTE");
@@ -97,12 +92,7 @@ public final class Wording {
         };
     }
 
-    /**
-     * All of it, a line for each event, lines ended by a line feed.
-     *
-     * @param cluster its name
-     * @param by the node that tells it
-     */
+    /** Returns the body of a message, with one LF-terminated line per event. @param cluster the cluster name @param by the sending node */
     public String text(Message message, String cluster, String by) {
         StringBuilder text = new StringBuilder();
         Instant first = Instant.ofEpochMilli(message.news().getFirst().atMs());
@@ -119,7 +109,7 @@ public final class Wording {
             text.append('\n')
                     .append(
                             say(
-                                    "What ran there and nowhere else: %s",
+                                    "Resources that ran only on this node: %s",
                                     "Ce qui tournait là et nulle part ailleurs : %s", names(alone)))
                     .append('\n');
         }
@@ -127,12 +117,12 @@ public final class Wording {
         if (message.incident() > 0) {
             text.append(say("Incident %d. ", "Incident %d. ", message.incident()));
         }
-        text.append(say("Cluster %s, told by %s.", "Grappe %s, annoncé par %s.", cluster, by))
+        text.append(say("Cluster %s, reported by %s.", "Grappe %s, annoncé par %s.", cluster, by))
                 .append('\n');
         return text.toString();
     }
 
-    /** That a node is there, and is there again. */
+    /** Returns whether the record is a node join that the main record already reports as a recovery. */
     private static boolean isSaidByTheHead(News news, News head) {
         return news.what() instanceof NodeChanged node
                 && node.there()
@@ -158,7 +148,7 @@ public final class Wording {
         return String.join(", ", names);
     }
 
-    /** One event. */
+    /** Returns the description of one event. */
     public String line(News news) {
         return switch (news.what()) {
             case NodeChanged node -> node(node);
@@ -167,7 +157,7 @@ public final class Wording {
             case AttributeChanged attribute ->
                     attribute.value().isEmpty()
                             ? say(
-                                    "%2$s: attribute %1$s is gone",
+                                    "%2$s: attribute %1$s was deleted",
                                     "%2$s : l'attribut %1$s a disparu",
                                     attribute.name(),
                                     attribute.node())
@@ -183,7 +173,7 @@ public final class Wording {
 
     private String node(NodeChanged node) {
         if (node.there()) {
-            return say("node %s is there", "le nœud %s est là", node.node());
+            return say("node %s is online", "le nœud %s est là", node.node());
         }
         String why = isFrench() ? FRENCH.getOrDefault(node.cause(), node.cause()) : node.cause();
         String cause = why.isEmpty() ? "" : " (" + why + ')';
@@ -205,10 +195,10 @@ public final class Wording {
         }
         return fenced.device().equals(Fenced.HUMAN)
                 ? say(
-                        "a person says that node %s is down",
+                        "an operator confirmed that node %s is down",
                         "une personne dit que le nœud %s est arrêté", fenced.target())
                 : say(
-                        "node %s was fenced (%s) by %s, asked by %s",
+                        "node %s was fenced (%s) by %s, requested by %s",
                         "le nœud %s a été isolé (%s) par %s, à la demande de %s",
                         fenced.target(),
                         fenced.action(),
@@ -235,7 +225,7 @@ public final class Wording {
         return switch (turned.turn()) {
             case RESTORED ->
                     say(
-                            "all that ran on %s alone runs elsewhere, after %s",
+                            "all resources that ran only on %s are running elsewhere, after %s",
                             "tout ce qui tournait sur %s seul tourne ailleurs, après %s",
                             subject,
                             after);
@@ -243,22 +233,22 @@ public final class Wording {
                     switch (turned.kind()) {
                         case NODE ->
                                 say(
-                                        "node %s is there again, after %s",
+                                        "node %s is back online, after %s",
                                         "le nœud %s est de retour, après %s", subject, after);
                         case RESOURCE ->
                                 say(
-                                        "%s is well again, after %s",
+                                        "%s has recovered, after %s",
                                         "%s est de nouveau en état, après %s", subject, after);
                         case FENCING ->
                                 say(
-                                        "fencing of node %s fails no longer, after %s",
+                                        "fencing of node %s no longer fails, after %s",
                                         "l'isolation du nœud %s n'échoue plus, après %s",
                                         subject,
                                         after);
                     };
             case DROPPED ->
                     say(
-                            "%s is wanted no longer, after %s",
+                            "%s is no longer required, after %s",
                             "%s n'est plus demandé, après %s", subject, after);
         };
     }

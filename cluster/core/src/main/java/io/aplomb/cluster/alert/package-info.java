@@ -1,7 +1,4 @@
-/**
- * Who is told what of what happens in a cluster: events, the causes they have, whom it concerns,
- * and in which words. Pure.
- */
+/** Cluster alerts: events, their grouping into incidents, recipients and message formatting. Performs no I/O. */
 @NullMarked
 package io.aplomb.cluster.alert;
 

@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold in a tree for it to be a cluster information base. */
+/** Validates an XML tree as a CIB. */
 final class CibChecks {
 
     private static final Pattern SCORE = Pattern.compile("\\s*(?:[+-]?\\d+|[+-]?INFINITY)\\s*");
 
-    /** The attributes of constraints that name a resource. */
+    /** The constraint attributes that name a resource. */
     private static final List<String> RESOURCE_REFERENCES =
             List.of("rsc", "with-rsc", "first", "then");
 
@@ -36,7 +36,7 @@ final class CibChecks {
     private final Set<String> nodes = new HashSet<>();
     private final int errorsBefore;
 
-    /** False where the text switches the schema off. */
+    /** False if the document disables schema validation. */
     private boolean strict = true;
 
     CibChecks(XmlTree tree, Diagnostics diagnostics) {
@@ -45,7 +45,7 @@ final class CibChecks {
         this.errorsBefore = diagnostics.count(Severity.ERROR);
     }
 
-    /** Reports what is wrong; says whether nothing of it is an error. */
+    /** Reports all problems, and returns true if none is an error. */
     boolean check() {
         Element cib = tree.root();
         if (!cib.is("cib")) {
@@ -54,7 +54,7 @@ final class CibChecks {
         }
         Optional<Element> configuration = cib.child("configuration");
         if (configuration.isEmpty()) {
-            error(cib, "there is no 'configuration' in it");
+            error(cib, "the 'configuration' element is missing");
             return false;
         }
         strict = !cib.attribute("validate-with", "").equals("none");
@@ -66,7 +66,7 @@ final class CibChecks {
         return diagnostics.count(Severity.ERROR) == errorsBefore;
     }
 
-    /** Notes the ids and the names before the references to them are looked at. */
+    /** Collects the ids and names, before references to them are checked. */
     private void collect(Element element) {
         String id = element.id();
         if (!id.isEmpty() && !ElementNames.WITHOUT_OWN_ID.contains(element.name())) {
@@ -75,7 +75,7 @@ final class CibChecks {
                 problem(
                         tree.position(element, "id"),
                         id.length(),
-                        "the id '" + id + "' is taken: line " + first.line(),
+                        "the id '" + id + "' is already used on line " + first.line(),
                         null);
             }
         }
@@ -123,7 +123,7 @@ final class CibChecks {
                         tree.position(element, "id-ref"),
                         reference.length(),
                         "'" + reference + "' is a " + target.name(),
-                        "a reference means an element of the same name, '" + element.name() + "'");
+                        "a reference must point to an element of the same name, '" + element.name() + "'");
             }
         }
         String template = element.attribute("template");
@@ -153,7 +153,7 @@ final class CibChecks {
             warn(
                     tree.position(element, attribute),
                     id.length(),
-                    "'" + id + "' is no resource, but a " + byId.get(id).name(),
+                    "'" + id + "' is not a resource but a " + byId.get(id).name(),
                     nearest(id, resources));
         }
     }
@@ -178,7 +178,7 @@ final class CibChecks {
             warn(
                     tree.position(location, "rsc-pattern"),
                     pattern.length(),
-                    "not a pattern: " + invalid.getDescription(),
+                    "invalid pattern: " + invalid.getDescription(),
                     null);
         }
     }
@@ -189,7 +189,7 @@ final class CibChecks {
             problem(
                     tree.position(element, "score"),
                     score.length(),
-                    "'" + score + "' is no score",
+                    "'" + score + "' is not a valid score",
                     "a score is a whole number, INFINITY or -INFINITY");
         }
         for (String attribute : ROLE_ATTRIBUTES) {
@@ -200,7 +200,7 @@ final class CibChecks {
             SourcePosition position = tree.position(element, attribute);
             String message = "unknown role '" + role + "'";
             String advice = nearest(role, ElementNames.ROLES);
-            if (element.is("rule")) { // the schema takes any text there
+            if (element.is("rule")) { // The schema accepts any text here.
                 warn(position, role.length(), message, advice);
             } else {
                 problem(position, role.length(), message, advice);
@@ -231,7 +231,7 @@ final class CibChecks {
         diagnostics.error(tree.position(element), element.name().length(), message);
     }
 
-    /** An error, unless the text switches the schema off. */
+    /** Reports an error, or a warning if the document disables schema validation. */
     private void problem(
             SourcePosition position, int width, String message, @Nullable String advice) {
         if (!strict) {

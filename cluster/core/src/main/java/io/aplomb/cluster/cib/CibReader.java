@@ -4,31 +4,17 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.model.Element;
 import java.util.Optional;
 
-/**
- * Reads a cluster information base. Never throws for a bad text; the diagnostics say what is wrong
- * and where.
- *
- * <p>What Pacemaker's schema refuses is an error, namely an id that is there twice, a reference to
- * nothing and a score that is none; where the text itself switches the schema off ({@code
- * validate-with="none"}) it is a warning. What Pacemaker ignores is a warning.
- *
- * <p>Source: the schemas of Pacemaker 2.1.5 (pacemaker-3.9.rng and what it includes).
- */
+/** Parser for a cluster information base (CIB). Never throws on invalid input; it reports problems and their positions as diagnostics. <p>What Pacemaker's schema rejects is an error: a duplicate id, a dangling reference or an invalid score. If the document disables the schema ({@code validate-with="none"}), these are warnings. What Pacemaker ignores is a warning. <p>Source: the schemas of Pacemaker 2.1.5 (pacemaker-3.9.rng and its includes). */
 public final class CibReader {
 
     private CibReader() {}
 
-    /**
-     * The tree of a text in the form of today: {@link Upgrade#toCurrent}. Empty when there is an
-     * error.
-     *
-     * @param file the name of the text in messages
-     */
+    /** Parses, validates and upgrades a CIB ({@link Upgrade#toCurrent}). Returns empty on error. @param file the file name for diagnostics */
     public static Optional<Element> read(String text, String file, Diagnostics diagnostics) {
         return readAsWritten(text, file, diagnostics).map(Upgrade::toCurrent);
     }
 
-    /** The tree of a text as it stands, checked. Empty when there is an error. */
+    /** Parses and validates a CIB without upgrading it. Returns empty on error. */
     public static Optional<Element> readAsWritten(
             String text, String file, Diagnostics diagnostics) {
         Optional<XmlTree> tree = XmlTree.parse(text, file, diagnostics);

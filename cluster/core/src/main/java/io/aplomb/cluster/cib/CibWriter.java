@@ -2,19 +2,12 @@ package io.aplomb.cluster.cib;
 
 import io.aplomb.cluster.model.Element;
 
-/**
- * Writes a tree as Pacemaker prints it: one element a line, two spaces deeper each level, the
- * attributes in their order, {@code <x/>} for what has no children.
- *
- * <p>Unlike Pacemaker, which prints a line end within a value as a backslash and an n and a
- * tabulator as spaces, it writes them as character references, so that what is read back is the
- * same. A character that XML cannot have becomes U+FFFD, the replacement character.
- */
+/** Serializes a tree as Pacemaker does: one element per line, two spaces of indentation per level, attributes in order, and {@code <x/>} for empty elements. <p>Pacemaker writes a newline in a value as a backslash and an n, and a tab as spaces. This class writes character references instead, so that the text reads back unchanged. A character that XML does not allow becomes U+FFFD, the replacement character. */
 public final class CibWriter {
 
     private CibWriter() {}
 
-    /** The text of a tree, ended by a newline. */
+    /** Returns the XML text of a tree, ending in a newline. */
     public static String write(Element root) {
         StringBuilder out = new StringBuilder();
         write(root, 0, out);
@@ -56,7 +49,7 @@ public final class CibWriter {
         }
     }
 
-    /** XML 1.0, production 2. */
+    /** Returns whether XML 1.0 (production 2) allows the character. */
     private static boolean isAllowed(int c) {
         return (c >= 0x20 && c < 0xd800) || (c > 0xdfff && c != 0xfffe && c != 0xffff);
     }

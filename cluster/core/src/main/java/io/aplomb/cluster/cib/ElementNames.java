@@ -2,7 +2,7 @@ package io.aplomb.cluster.cib;
 
 import java.util.Set;
 
-/** The elements that a configuration may have, those of old forms included. */
+/** The element names that a configuration may contain, including legacy ones. */
 final class ElementNames {
 
     static final Set<String> KNOWN =
@@ -76,11 +76,11 @@ final class ElementNames {
                     "utilization",
                     "write");
 
-    /** What a constraint can be about. */
+    /** Elements that a constraint can refer to. */
     static final Set<String> RESOURCES =
             Set.of("primitive", "group", "clone", "master", "bundle", "template", "tag");
 
-    /** Their {@code id} is not their own: it points to something, or is a name of the outside. */
+    /** Elements whose {@code id} is a reference or an external name, not a unique id. */
     static final Set<String> WITHOUT_OWN_ID =
             Set.of("resource_ref", "obj_ref", "role", "role_ref", "node", "acl_target");
 

@@ -4,7 +4,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.Arrays;
 import javax.xml.stream.Location;
 
-/** Where the lines of a text begin. */
+/** Index of the line starts in a text, for converting between offsets and positions. */
 final class Lines {
 
     private final int[] starts;
@@ -23,14 +23,14 @@ final class Lines {
         lengthChars = text.length();
     }
 
-    /** The place of a character. */
+    /** Returns the line and column of a character offset. */
     SourcePosition position(String file, int offset) {
         int found = Arrays.binarySearch(starts, offset);
         int line = found >= 0 ? found : -found - 2;
         return new SourcePosition(file, line + 1, offset - starts[line] + 1);
     }
 
-    /** The index of the character at a place that counts from 1, never outside the text. */
+    /** Returns the offset of a 1-based location, clamped to the text. */
     int offset(Location location) {
         int line = Math.clamp(location.getLineNumber() - 1, 0, starts.length - 1);
         int column = Math.max(0, location.getColumnNumber() - 1);

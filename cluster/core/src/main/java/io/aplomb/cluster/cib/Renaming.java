@@ -4,19 +4,11 @@ import io.aplomb.cluster.model.Element;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What became of a name in name-value sets with version 2.0 of Pacemaker.
- *
- * @param from the old name
- * @param values of these values only; empty for every value that no other entry has
- * @param to the name of today; empty where there is none and the pair goes
- * @param section the section of the configuration it moves to; empty where it stays
- * @param value what replaces the value, or null
- */
+/** A name-value pair that Pacemaker 2.0 renamed, moved or removed. @param from the old name @param values the values that this entry applies to; empty for all that no other entry covers @param to the current name; empty if the pair is removed @param section the configuration section it moves to; empty if it stays @param value the replacement value, or null */
 record Renaming(
         String from, List<String> values, String to, String section, @Nullable String value) {
 
-    /** In {@code cluster_property_set}. */
+    /** Entries for {@code cluster_property_set}. */
     static final List<Renaming> PROPERTIES =
             List.of(
                     dropped(
@@ -55,7 +47,7 @@ record Renaming(
                     renamed("symmetric_cluster", "symmetric-cluster"),
                     renamed("transition_idle_timeout", "cluster-delay"));
 
-    /** In the {@code instance_attributes} of a resource. */
+    /** Entries for a resource's {@code instance_attributes}. */
     static final List<Renaming> PARAMETERS =
             List.of(
                     renamed("pcmk_list_cmd", "pcmk_list_action"),
@@ -65,7 +57,7 @@ record Renaming(
                     renamed("pcmk_reboot_cmd", "pcmk_reboot_action"),
                     renamed("pcmk_status_cmd", "pcmk_status_action"));
 
-    /** In the {@code meta_attributes} of a resource; isolation cannot be had any more. */
+    /** Entries for a resource's {@code meta_attributes}. Isolation is no longer supported. */
     static final List<Renaming> META_ATTRIBUTES =
             List.of(
                     disabled("isolation"),
@@ -77,13 +69,13 @@ record Renaming(
                     fragile("resource_failure_stickiness", ""),
                     dropped("resource_failure_stickiness"));
 
-    /** In the {@code meta_attributes} of a clone; the old names live on in every version. */
+    /** Entries for a clone's {@code meta_attributes}. The old names remain valid in every version. */
     static final List<Renaming> PROMOTABLE =
             List.of(
                     renamed("master-max", "promoted-max"),
                     renamed("master-node-max", "promoted-node-max"));
 
-    /** The entry for a pair, or null where it stays as it is. */
+    /** Returns the entry for a pair, or null if the pair is unchanged. */
     static @Nullable Renaming of(Element pair, List<Renaming> table) {
         String name = pair.attribute("name", "");
         String value = pair.attribute("value", "");
@@ -96,7 +88,7 @@ record Renaming(
         return null;
     }
 
-    /** The pair under its name of today. */
+    /** Returns the pair with its current name and value. */
     Element apply(Element pair) {
         Element renamed = pair.with("name", to);
         return value == null ? renamed : renamed.with("value", value);
@@ -118,7 +110,7 @@ record Renaming(
         return new Renaming(from, List.of(values), "", "", null);
     }
 
-    /** A failure that weighed without end is a limit of one failure. */
+    /** Converts a failure stickiness of -INFINITY to a migration threshold of 1. */
     private static Renaming fragile(String from, String section) {
         return new Renaming(from, List.of("-INFINITY"), "migration-threshold", section, "1");
     }

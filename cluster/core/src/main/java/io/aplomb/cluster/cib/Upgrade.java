@@ -10,26 +10,15 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Brings the forms of old versions into that of today.
- *
- * <p>In every version {@code <master>} is a promotable clone, and {@code master-max} and {@code
- * master-node-max} are old names. What a text that is validated with pacemaker-1.x or 2.x has
- * beyond that (properties with underscores, defaults among the properties, {@code requires} in
- * operations, settings among the parameters of an operation) is changed as the upgrade from 2.10 to
- * 3.0 changes it; the version becomes pacemaker-3.0. Meta attributes with underscores such as
- * {@code resource_stickiness} meant nothing then and mean nothing now.
- *
- * <p>Source: the effect of {@code cibadmin --upgrade} of Pacemaker 2.1.5.
- */
+/** Upgrades legacy CIB syntax to the current form. <p>In every version, {@code <master>} becomes a promotable clone, and {@code master-max} and {@code master-node-max} are renamed. A document validated with pacemaker-1.x or 2.x is also changed as by the 2.10 to 3.0 upgrade (properties with underscores, defaults among the properties, {@code requires} in operations, settings among an operation's parameters), and its version becomes pacemaker-3.0. Meta attributes with underscores, such as {@code resource_stickiness}, have no effect before or after. <p>Source: the effect of {@code cibadmin --upgrade} of Pacemaker 2.1.5. */
 public final class Upgrade {
 
-    /** How the ids begin of what was not there before. */
+    /** Prefix of the ids of generated elements. */
     private static final String PREFIX = "_2TO3_";
 
     private static final Pattern VERSION = Pattern.compile("pacemaker-(\\d{1,4})(?:\\..*)?");
 
-    /** Among the parameters of an operation these were its settings. */
+    /** Operation settings that old versions accepted among the operation's parameters. */
     private static final Set<String> OPERATION_SETTINGS =
             Set.of(
                     "interval-origin",
@@ -42,7 +31,7 @@ public final class Upgrade {
 
     private Upgrade() {}
 
-    /** The same in the form of today; the same object where there is nothing to change. */
+    /** Returns the upgraded CIB; the same object if nothing changes. */
     public static Element toCurrent(Element cib) {
         Element modern = change(cib, Upgrade::promotable);
         Matcher version = VERSION.matcher(cib.attribute("validate-with", ""));
@@ -52,7 +41,7 @@ public final class Upgrade {
         return toThree(modern).with("validate-with", "pacemaker-3.0");
     }
 
-    /** The tree with a change made to each element, the children first. */
+    /** Applies a change to every element outside the status section, children first. */
     private static Element change(Element element, UnaryOperator<Element> change) {
         List<Element> children = new ArrayList<>();
         boolean changed = false;
@@ -75,7 +64,7 @@ public final class Upgrade {
         }
         Map<String, String> set = new LinkedHashMap<>();
         set.put("id", PREFIX + element.id() + "-meta");
-        set.put("score", "INFINITY"); // whatever the others say of it
+        set.put("score", "INFINITY"); // The INFINITY score overrides the other sets.
         Element added =
                 Element.of("meta_attributes", set)
                         .withChild(
@@ -86,7 +75,7 @@ public final class Upgrade {
         return new Element("clone", renamed.attributes(), children, renamed.line());
     }
 
-    /** The new name wins where the resource has both. */
+    /** Renames legacy clone options, unless the resource already has the new name. */
     private static Element withNewNames(Element set, Element resource) {
         List<Element> pairs = new ArrayList<>();
         boolean changed = false;
@@ -137,7 +126,7 @@ public final class Upgrade {
         return changed;
     }
 
-    /** What moves to a section of defaults is kept there as a set of its own, with its rule. */
+    /** Upgrades a property set. Pairs that move to a defaults section form a new set there, with the same rule. */
     private static Element properties(Element set, Map<String, List<Element>> moved) {
         List<Element> kept = new ArrayList<>();
         Map<String, List<Element>> leaving = new LinkedHashMap<>();
@@ -167,10 +156,10 @@ public final class Upgrade {
         return set.withChildren(kept);
     }
 
-    /** Defaults that stand there already, without a rule, win over those that come. */
+    /** Adds moved defaults. Existing defaults without a rule take precedence. */
     private static Element withDefaults(Element defaults, List<Element> coming) {
         List<Element> children = new ArrayList<>();
-        for (Element set : coming) { // in front: those behind weigh more
+        for (Element set : coming) { // Insert at the front, because later sets take precedence.
             Element missing =
                     set.withoutChildren(
                             pair ->
@@ -231,12 +220,7 @@ public final class Upgrade {
         return set.withChildren(pairs);
     }
 
-    /**
-     * An operation without {@code requires}, which only counted for start and promote, and with its
-     * settings where they belong.
-     *
-     * @param requires gets what is now a meta attribute of the resource
-     */
+    /** Returns the operation without {@code requires}, which applied only to start and promote, and with its settings moved to meta attributes. @param requires receives the pairs that become meta attributes of the resource */
     private static Element operation(Element operation, List<Element> requires) {
         boolean counts = Set.of("start", "promote").contains(operation.attribute("name", ""));
         List<Element> found = new ArrayList<>();
@@ -289,7 +273,7 @@ public final class Upgrade {
                 });
     }
 
-    /** Whether a set of meta attributes without a rule has a pair of this name. */
+    /** Returns whether a meta attribute set without a rule has a pair with this name. */
     private static boolean hasPair(Element owner, String name) {
         for (Element set : owner.children("meta_attributes")) {
             if (set.child("rule").isPresent()) {
@@ -304,7 +288,7 @@ public final class Upgrade {
         return false;
     }
 
-    /** The same with a change made to each child of this name. */
+    /** Returns the element with a change applied to each child with this name. */
     private static Element withSets(Element owner, String name, UnaryOperator<Element> change) {
         List<Element> children = new ArrayList<>();
         boolean changed = false;

@@ -21,20 +21,16 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A text as a tree of elements, and where each of them stands. Comments are left out; so is text
- * between elements, with a warning. A document type is refused: with one a small text can become a
- * large one, and no cluster writes it.
- */
+/** A parsed XML document with the source position of each element. Comments are dropped, as is text between elements, with a warning. A DTD is rejected because it allows entity expansion attacks, and no cluster writes one. */
 final class XmlTree {
 
-    /** Far beyond the states of real clusters, which have some megabytes at most. */
+    /** Far above the size of real CIBs, which is a few megabytes at most. */
     static final int MAX_TEXT_CHARS = 64_000_000;
 
-    /** The elements of a real state are about a dozen deep; whoever walks the tree may recurse. */
+    /** Real CIBs are about a dozen levels deep. The limit makes recursive traversal safe. */
     static final int MAX_DEPTH = 64;
 
-    /** Each element takes some hundred octets of memory. */
+    /** Each element takes a few hundred bytes of memory. */
     static final int MAX_ELEMENTS = 1_000_000;
 
     private static final class Open {
@@ -58,14 +54,14 @@ final class XmlTree {
     private @Nullable Element root;
 
     private XmlTree(String text, String file, Diagnostics diagnostics) {
-        // an XML reader sees every kind of line end as one character
+        // An XML parser normalizes every line ending to one character.
         this.text = text.replace("\r\n", "\n").replace('\r', '\n');
         this.file = file;
         this.diagnostics = diagnostics;
         this.lines = new Lines(this.text);
     }
 
-    /** The tree of this text; empty where the diagnostics say why there is none. */
+    /** Parses a text. On failure, reports diagnostics and returns empty. */
     static Optional<XmlTree> parse(String text, String file, Diagnostics diagnostics) {
         if (text.length() > MAX_TEXT_CHARS) {
             diagnostics.error(
@@ -86,7 +82,7 @@ final class XmlTree {
         return root;
     }
 
-    /** Where the name of an element stands. */
+    /** Returns the position of an element's name. */
     SourcePosition position(Element element) {
         Integer start = starts.get(element);
         return start == null
@@ -94,7 +90,7 @@ final class XmlTree {
                 : lines.position(file, start + 1);
     }
 
-    /** Where the value of an attribute stands, or the element where it cannot be told. */
+    /** Returns the position of an attribute's value, or of the element if that cannot be found. */
     SourcePosition position(Element element, String attribute) {
         Integer start = starts.get(element);
         if (start == null) {
@@ -135,7 +131,7 @@ final class XmlTree {
         }
     }
 
-    /** The last line of the message; the ones before it repeat the place. */
+    /** Returns the last part of the message; the rest repeats the position. */
     private static String reason(XMLStreamException broken) {
         String message = String.valueOf(broken.getMessage());
         int last = message.lastIndexOf("Message: ");
@@ -153,7 +149,7 @@ final class XmlTree {
                         return refuse(
                                 element.start,
                                 open.size() >= MAX_DEPTH
-                                        ? "more than " + MAX_DEPTH + " elements in each other"
+                                        ? "more than " + MAX_DEPTH + " nested elements"
                                         : "more than " + MAX_ELEMENTS + " elements");
                     }
                     open.push(element);
@@ -176,7 +172,7 @@ final class XmlTree {
                                 "text within '" + within.name + "' is ignored");
                     }
                 }
-                default -> {} // comments, processing instructions, the end
+                default -> {} // Comments, processing instructions and the end of the document.
             }
         }
         return root != null;
@@ -188,7 +184,7 @@ final class XmlTree {
     }
 
     private Open start(XMLStreamReader reader) {
-        // the reader stands behind the tag, within which no other '<' can be
+        // The reader is positioned after the tag, which cannot contain another '<'.
         int start = Math.max(0, text.lastIndexOf('<', lines.offset(reader.getLocation()) - 1));
         Open element = new Open(reader.getLocalName(), start);
         for (int i = 0; i < reader.getAttributeCount(); i++) {

@@ -1,7 +1,4 @@
-/**
- * The cluster information base as XML, in the forms Pacemaker 1.1 to 2.1 writes: text to {@link
- * io.aplomb.cluster.model.Element} and back.
- */
+/** Conversion between CIB XML, as Pacemaker 1.1 to 2.1 write it, and {@link io.aplomb.cluster.model.Element} trees. */
 @NullMarked
 package io.aplomb.cluster.cib;
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What alerts have to know of the agreed state. Not for several threads at once. */
+/** The {@link Situation} derived from the replicated cluster state. Not thread-safe. */
 final class AgreedSituation implements Situation {
     private static final Set<String> RESOURCES =
             Set.of("primitive", "group", "clone", "master", "bundle");
@@ -56,7 +56,7 @@ final class AgreedSituation implements Situation {
                                         && "Stopped".equalsIgnoreCase(pair.attribute("value")));
     }
 
-    /** {@code web:1} is an instance of {@code web}. */
+    /** Strips the clone instance suffix: {@code web:1} becomes {@code web}. */
     private static String base(String resource) {
         int colon = resource.indexOf(':');
         return colon < 0 ? resource : resource.substring(0, colon);
@@ -86,9 +86,7 @@ final class AgreedSituation implements Situation {
         return state.configuration().childOrEmpty("resources");
     }
 
-    /**
-     * By each primitive those that it needs: by groups, and by what is mandatory in constraints.
-     */
+    /** Returns the direct dependencies of each primitive, from groups and mandatory constraints. */
     private Map<String, Set<String>> direct() {
         Map<String, List<String>> primitives = new HashMap<>();
         Map<String, Set<String>> found = new HashMap<>();
@@ -138,10 +136,7 @@ final class AgreedSituation implements Situation {
         return "INFINITY".equals(element.attribute("score", absent));
     }
 
-    /**
-     * Sets of a colocation, as the scheduler reads them: in a set each member is with the one
-     * before it, and each set is with the one behind it.
-     */
+    /** Adds the dependencies of a colocation with resource sets, as the scheduler reads them: each member of a set depends on the previous member, and each set depends on the next set. */
     private static void colocated(
             Element constraint,
             Map<String, Set<String>> found,
@@ -170,7 +165,7 @@ final class AgreedSituation implements Situation {
         return "Optional".equals(order.attribute("kind")) || "0".equals(order.attribute("score"));
     }
 
-    /** What comes after what: in a set one after the other, unless they are at once. */
+    /** Returns the stages of an ordering constraint. Each member of a sequential set is a stage; any other set is a single stage. */
     private static List<List<String>> steps(Element order) {
         List<List<String>> steps = new ArrayList<>();
         for (Element set : order.children("resource_set")) {

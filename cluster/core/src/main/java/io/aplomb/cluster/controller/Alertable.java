@@ -13,14 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * What a committed command means to who is told what happens. As a part of the agreed state it is
- * the same on every node, and what one leader did not tell the next one knows. Pure.
- */
+/** Derives alert events from committed commands. The alert log is replicated state, so it is identical on every node and a new leader can deliver what its predecessor did not. Pure. */
 final class Alertable {
     private Alertable() {}
 
-    /** The state after a command that was accepted, with its bulletin brought up to date. */
+    /** Returns the state after an accepted command, with its alert log updated. */
     static ClusterState noted(
             ClusterState before, Command command, ClusterState after, long givenMs) {
         if (command instanceof Command.AlertsTold told) {
@@ -44,7 +41,7 @@ final class Alertable {
         return bulletin.equals(after.bulletin()) ? after : after.with(bulletin);
     }
 
-    /** When a command was given: it may say so itself, and better. */
+    /** Returns the command's own timestamp, which is more accurate, or else the time it was submitted. */
     private static long atMs(Command command, long givenMs) {
         return switch (command) {
             case Command.NodeUp it -> it.atMs();
@@ -64,7 +61,7 @@ final class Alertable {
                 NodeSession known = before.session(up.node());
                 if (known == null || !known.up() || !known.incarnation().equals(up.incarnation())) {
                     if (known != null && known.up()) {
-                        found.add(gone(before, up.node(), false, "it has started anew"));
+                        found.add(gone(before, up.node(), false, "it restarted"));
                     }
                     found.add(
                             new Happening.NodeChanged(
@@ -81,7 +78,7 @@ final class Alertable {
                                     expire.node(),
                                     Results.unanswered(expire.order(), expire.atMs())));
             default -> {
-                // attributes at the most
+                // Other commands can only change attributes.
             }
         }
         attributes(before, after, found);
@@ -92,7 +89,7 @@ final class Alertable {
         return state.membership().find(node).map(Member::number).orElse(0);
     }
 
-    /** Whether it was asked to: one whose lease was over has stopped all by itself, too. */
+    /** Returns whether the node left on request. The clean flag is not enough: a node whose lease expired also stops its resources. */
     private static boolean leaves(ClusterState before, Command.NodeDown down) {
         boolean asked =
                 Cibs.transients(
@@ -116,7 +113,7 @@ final class Alertable {
                 inOrder ? Set.of() : Activity.onlyOn(before, node));
     }
 
-    /** The end of a lease is no fencing that anybody had done. */
+    /** Adds the events of a fencing record. Lease expiry is not reported as fencing. */
     private static void fenced(ClusterState before, FencingRecord fencing, List<Happening> found) {
         boolean off = !fencing.action().equals("on");
         boolean wasThere = off && fencing.succeeded() && before.isUp(fencing.target());
@@ -166,7 +163,7 @@ final class Alertable {
                 result.exitReason());
     }
 
-    /** Only attributes of nodes that are there: when one goes its attributes go with it. */
+    /** Adds attribute changes, for online nodes only: a node that leaves loses all its attributes. */
     private static void attributes(ClusterState before, ClusterState after, List<Happening> found) {
         Element was = before.cib().childOrEmpty("status");
         Element is = after.cib().childOrEmpty("status");
@@ -198,13 +195,13 @@ final class Alertable {
         return Cibs.element("node_state");
     }
 
-    /** What runs where, as the histories of operations have it. */
+    /** Derives the running resources from the operation history. */
     static final class Activity {
         private static final Set<String> STARTING = Set.of("start", "migrate_from", "demote");
 
         private Activity() {}
 
-        /** What runs on a node and on none of the others that are there. */
+        /** Returns the resources that run on the node and on no other online node. */
         static Set<Ran> onlyOn(ClusterState state, String node) {
             Set<Ran> here = new HashSet<>();
             Set<Ran> elsewhere = new HashSet<>();

@@ -6,19 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a node does when it has no majority: which policy holds for what it runs, and whether the
- * survivor of two may go on alone. Not for several threads at once.
- *
- * <p>Two voters have no majority without each other, and none can tell a dead other from a cut
- * cable. The survivor goes on alone when the other's machine itself says that the process is dead,
- * when the other has left in order or was fenced, or where {@code no-quorum-policy=ignore} says
- * that running twice is the lesser evil. Else what runs here goes on and nothing is taken over.
- */
+/** Handles loss of quorum on this node: selects the policy for its resources, and decides whether the survivor of a two-node cluster may continue alone. Not thread-safe. <p>With two voters, neither has a majority alone, and neither can distinguish a dead peer from a network partition. The survivor continues alone if the peer's machine reports that the process died, if the peer shut down cleanly or was fenced, or if {@code no-quorum-policy=ignore} accepts the risk of running resources twice. Otherwise local resources keep running and nothing is taken over. */
 final class Alone {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** An election takes no longer where one is possible. */
+    /** Upper bound on the duration of an election that can succeed. */
     private static final long LEADERLESS_NS = 700 * MILLISECOND_NS;
 
     private final String self;
@@ -29,7 +21,7 @@ final class Alone {
     private boolean fenced;
     private @Nullable String confirmed;
 
-    /** Whether the two were one cluster since this process started. */
+    /** Whether the two nodes have formed a cluster since this process started. */
     private boolean met;
 
     Alone(String self, long startNs) {
@@ -51,22 +43,22 @@ final class Alone {
         }
     }
 
-    /** This node leads, or has led. */
+    /** Records that this node is or has been the leader. */
     void metLeader() {
         met = true;
     }
 
-    /** A person says that a node is down. */
+    /** Records an operator's confirmation that a node is down. */
     void confirmed(String node) {
         confirmed = node;
     }
 
-    /** What the guard does with the resources here when the lease lapses. */
+    /** Returns what the lease watchdog does with local resources when the lease expires. */
     LapsePolicy lapsePolicy(ClusterState state) {
         String policy = policy(state);
         boolean devices = canFence(state);
         if (policy.isEmpty() || policy.equals("ignore")) {
-            // of two, neither takes over from the other without proof
+            // In a two-node cluster, neither node takes over without proof that the other is down.
             return isPair(state) ? LapsePolicy.FREEZE : LapsePolicy.STOP;
         }
         return switch (policy) {
@@ -82,7 +74,7 @@ final class Alone {
         return policy == null ? "" : policy.toLowerCase(Locale.ROOT);
     }
 
-    /** Whether there are devices that may be used. */
+    /** Returns whether fencing is enabled and a device is configured. */
     static boolean canFence(ClusterState state) {
         return FencingDesk.hasDevices(state) && fencingEnabled(state);
     }
@@ -92,7 +84,7 @@ final class Alone {
         return enabled == null || !List.of("false", "no", "off", "0").contains(enabled);
     }
 
-    /** Whether this is one of two voters, with nobody else to ask. */
+    /** Returns whether this node is one of exactly two voters. */
     private boolean isPair(ClusterState state) {
         return state.membership().voters() == 2
                 && state.membership().find(self).filter(Member::votes).isPresent();
@@ -104,21 +96,21 @@ final class Alone {
                 .findFirst();
     }
 
-    /** Fencing that was asked for here came to an end; false where it was not. */
+    /** Handles the end of a fencing attempt. Returns false if this handler did not request it. */
     boolean fencingFinished(FencingRecord record, Now now) {
         if (!asked || leaderlessNs == Long.MIN_VALUE) {
             return false;
         }
         fenced = record.succeeded();
         if (!fenced) {
-            // once more, after as long as it took to notice
+            // Retry after the leaderless timeout has elapsed again.
             asked = false;
             leaderlessNs = now.monotonicNs();
         }
         return true;
     }
 
-    /** Whether this node goes on alone from now on. */
+    /** Runs one duty cycle. Returns true when this node decides to continue alone. */
     boolean work(
             ClusterState state,
             @Nullable String leader,
@@ -136,13 +128,13 @@ final class Alone {
         String name = other.get().name();
         Controller.Peer peer = peers.get(name);
         if (peer == null && name.equals(confirmed)) {
-            // never heard of since the start, and nobody but a person could know
+            // The peer has not been seen since startup, so only an operator can know its state.
             peer = new Controller.Peer(false, Input.Loss.SILENCE, leaderlessNs);
         }
         if (peer == null || peer.up() || now.monotonicNs() - peer.sinceNs() < waitNs(state)) {
             return false;
         }
-        // One that has just started may have been left behind: the other one knows more than it.
+        // A node that has just started may hold stale state, so it ignores the reported cause.
         boolean told = met && peer.cause() != Input.Loss.SILENCE;
         boolean certain = told || fenced || name.equals(confirmed);
         if (certain || policy(state).equals("ignore")) {
@@ -155,7 +147,11 @@ final class Alone {
         } else if (!warned) {
             warned = true;
             report(
-                    "%s is silent, and of two nodes none can tell whether the other is dead: what runs here goes on, nothing is taken over. A third small machine ends this: aplomb quorum witness add HOST; or a fence device: aplomb stonith create ...; if you know that %s is dead: aplomb stonith confirm %s"
+                    ("%s is not responding, and a two-node cluster cannot determine"
+ + " whether the peer is down: local resources keep running, nothing is"
+ + " taken over. To avoid this, add a third small machine: aplomb quorum"
+ + " witness add HOST; or a fence device: aplomb stonith create ...; if"
+ + " you know that %s is down: aplomb stonith confirm %s")
                             .formatted(name, name, name),
                     now,
                     effects);
@@ -176,20 +172,19 @@ final class Alone {
         gone = true;
         String why =
                 other.equals(confirmed)
-                        ? "a person says that " + other + " is down"
+                        ? "an operator confirmed that " + other + " is down"
                         : fenced
                                 ? other + " was fenced"
                                 : peer.cause() == Input.Loss.PROCESS_DEATH
                                         ? "the machine of "
                                                 + other
-                                                + " says that its process is dead"
+                                                + " reports that its process is dead"
                                         : certain
                                                 ? other + " has left"
                                                 : other
-                                                        + " is silent, and no-quorum-policy=ignore"
-                                                        + " wants it so: if it lives, resources run"
-                                                        + " twice";
-        report("goes on alone: " + why, now, effects);
+                                                        + " is not responding and no-quorum-policy=ignore is set: if it is"
+ + " still alive, resources run twice";
+        report("continuing alone: " + why, now, effects);
         effects.add(new Effect.GoOnAlone(why));
         return true;
     }

@@ -4,20 +4,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What voters told a leader of sessions that are barred: from it follows when a lease is over for
- * certain. See {@link Leases}. Not for several threads at once.
- */
+/** Tracks the voters' acknowledgements of revoked sessions, from which the leader derives when a lease has certainly expired. See {@link Leases}. Not thread-safe. */
 final class Bars {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** Further than any time that occurs. */
+    /** A time later than any real time. */
     static final long NEVER_NS = Long.MAX_VALUE;
 
-    /** One bar of one session: a session may be barred, let go and barred again. */
+    /** One revocation of one session. A session can be revoked, reinstated and revoked again. */
     private record Bar(String node, long session, int number) {}
 
-    /** By bar, and by who told: when its voice counts no longer. */
+    /** For each revocation and acknowledging voter, when that voter's last grant expires. */
     private final Map<Bar, Map<String, Long>> told = new HashMap<>();
 
     void tell(String voter, Message.Barred barred, long nowNs) {
@@ -27,9 +24,7 @@ final class Bars {
                 .merge(voter, nowNs + barred.remainingMs() * MILLISECOND_NS, Math::max);
     }
 
-    /**
-     * When the lease of a session is over, or {@link #NEVER_NS} as long as no majority has told.
-     */
+    /** Returns when the session's lease expires, or {@link #NEVER_NS} until a majority has acknowledged the revocation. */
     long overNs(String node, NodeSession session, Set<String> voters) {
         Map<String, Long> all =
                 told.getOrDefault(new Bar(node, session.number(), session.bars()), Map.of());

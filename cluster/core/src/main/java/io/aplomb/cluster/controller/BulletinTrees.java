@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What is to be told as trees, and back. Pure. */
+/** Converts the alert log to and from element trees. Pure. */
 final class BulletinTrees {
     private BulletinTrees() {}
 
@@ -158,11 +158,11 @@ final class BulletinTrees {
                             Incident.Kind.valueOf(Trees.text(tree, "kind")),
                             Trees.text(tree, "subject"),
                             Trees.number(tree, "since"));
-            default -> throw new IllegalArgumentException("no news is a '" + tree.name() + "'");
+            default -> throw new IllegalArgumentException("unknown alert event '" + tree.name() + "'");
         };
     }
 
-    /** In a fixed order: the same state is the same octets. */
+    /** Sorts the resources so that equal states encode to identical bytes. */
     private static List<Element> ofRan(Collection<Ran> all) {
         return all.stream()
                 .map(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a cluster's information base looks like when it lives. Pure. */
+/** Functions that create and update the CIB of a running cluster. Pure. */
 final class Cibs {
     private static final String PROPERTIES = "cib-bootstrap-options";
 
@@ -18,12 +18,12 @@ final class Cibs {
 
     private Cibs() {}
 
-    /** With the properties that a leader sets, as Pacemaker's does. */
+    /** Returns the CIB with the properties that the leader sets, as Pacemaker's DC does. */
     static Element lookedAfterHere(Element cib) {
         return withProperty(withProperty(cib, VERSION, OURS), INFRASTRUCTURE, OURS);
     }
 
-    /** That of a new cluster, as pcs leaves it. */
+    /** Returns the CIB of a new cluster, as pcs creates it. */
     static Element empty(Membership membership) {
         Element properties =
                 element("cluster_property_set", "id", PROPERTIES)
@@ -59,7 +59,7 @@ final class Cibs {
         return element("nvpair", "id", PROPERTIES + '-' + name, "name", name, "value", value);
     }
 
-    /** The list of nodes after a change of membership; what is configured of a node stays. */
+    /** Returns the node list for a new membership, keeping the configuration of existing nodes. */
     static Element nodes(Membership membership, Element known) {
         List<Element> nodes = new ArrayList<>();
         for (Member member : membership.members()) {
@@ -82,12 +82,12 @@ final class Cibs {
         return known.withChildren(nodes);
     }
 
-    /** One update of the status more. */
+    /** Increments {@code num_updates}, for a status update. */
     static Element counted(Element cib) {
         return cib.with("num_updates", Long.toString(number(cib.attribute("num_updates")) + 1));
     }
 
-    /** One change of the configuration more. */
+    /** Increments {@code epoch} and resets {@code num_updates}, for a configuration change. */
     static Element advanced(Element cib) {
         return cib.with("epoch", Long.toString(number(cib.attribute("epoch")) + 1))
                 .with("num_updates", "0");
@@ -101,7 +101,7 @@ final class Cibs {
         }
     }
 
-    /** The identifier by which status and configuration know a node. */
+    /** Returns the id of a node in the status and configuration sections. */
     static String nodeId(Element cib, Membership membership, String node) {
         for (Element each :
                 cib.childOrEmpty("configuration").childOrEmpty("nodes").children("node")) {
@@ -112,7 +112,7 @@ final class Cibs {
         return membership.find(node).map(member -> Integer.toString(member.number())).orElse(node);
     }
 
-    /** A property of the cluster, or null. */
+    /** Returns a cluster property, or null if it is unset. */
     static @Nullable String property(Element cib, String name) {
         for (Element set :
                 cib.childOrEmpty("configuration")
@@ -127,7 +127,7 @@ final class Cibs {
         return null;
     }
 
-    /** The same with a property of the cluster that the cluster itself sets. */
+    /** Returns the CIB with a cluster-maintained property set. */
     static Element withProperty(Element cib, String name, String value) {
         return cib.withChanged(
                 child -> child.is("configuration"),
@@ -152,7 +152,7 @@ final class Cibs {
                                                                                 "value", value)))));
     }
 
-    /** A node's state with a transient attribute set, or taken away. */
+    /** Returns the node state with a transient attribute set, or removed if the value is null. */
     static Element withTransient(Element state, String name, @Nullable String value) {
         String set = "status-" + state.id();
         return state.withChanged(
@@ -176,7 +176,7 @@ final class Cibs {
                 pair -> pair.with("value", value));
     }
 
-    /** The transient attributes of a node's state. */
+    /** Returns the transient attributes of a node state. */
     static Map<String, String> transients(Element state) {
         Map<String, String> found = new LinkedHashMap<>();
         for (Element set : state.children("transient_attributes")) {
@@ -189,7 +189,7 @@ final class Cibs {
         return found;
     }
 
-    /** An element with attributes in this order. */
+    /** Creates an element from alternating attribute names and values, keeping their order. */
     static Element element(String name, String... attributes) {
         Map<String, String> inOrder = new LinkedHashMap<>();
         for (int i = 0; i < attributes.length; i += 2) {

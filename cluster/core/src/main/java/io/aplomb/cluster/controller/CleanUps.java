@@ -3,11 +3,7 @@ package io.aplomb.cluster.controller;
 import io.aplomb.cluster.model.Element;
 import java.util.function.Predicate;
 
-/**
- * Forgets failures, so that a resource gets another chance. Pure.
- *
- * <p>Source: crm_resource(8), {@code --cleanup} and {@code --refresh}.
- */
+/** Clears failures so that a resource is retried. Pure. <p>Source: crm_resource(8), {@code --cleanup} and {@code --refresh}. */
 final class CleanUps {
     private CleanUps() {}
 

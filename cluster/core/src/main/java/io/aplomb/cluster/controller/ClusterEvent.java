@@ -1,18 +1,10 @@
 package io.aplomb.cluster.controller;
 
-/**
- * Something that happened, for alerts and the timeline.
- *
- * @param wallMs when, in milliseconds since 1970
- * @param monotonicNs when, by this node's monotonic clock
- * @param node whom it concerns; empty for the cluster
- * @param resource which concerns it; empty for none
- * @param text in words, for people
- */
+/** A cluster event, for alerts and the timeline. @param wallMs the time in milliseconds since the epoch @param monotonicNs the time on this node's monotonic clock @param node the affected node; empty for the whole cluster @param resource the affected resource; empty for none @param text a human-readable description */
 public record ClusterEvent(
         Kind kind, long wallMs, long monotonicNs, String node, String resource, String text) {
 
-    /** What sort of thing. */
+    /** The kind of event. */
     public enum Kind {
         NODE_UP,
         NODE_SUSPECT,

@@ -14,23 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All that the cluster has agreed on. Changed by {@link StateMachine} alone, in the same way on
- * every node.
- *
- * @param cib the cluster information base: configuration, and status as the scheduler reads it
- * @param membership who belongs to the cluster
- * @param sessions of nodes, by name
- * @param pending orders without an answer, in the order in which they were given
- * @param history states that the configuration had, the newest last
- * @param fencings what was fenced, the newest last
- * @param documents configurations of other parts, by name
- * @param leader the node that leads; empty before the first
- * @param term since which it does
- * @param bulletin what is to be told to recipients of alerts
- * @param departed identities of certificates of machines that belonged to the cluster and do not
- *     any more
- */
+/** Immutable replicated state of the cluster. Only {@link StateMachine} changes it, identically on every node. @param cib the cluster information base: the configuration, and the status that the scheduler reads @param membership the cluster members @param sessions the node sessions, by node name @param pending the operation requests without a result, in dispatch order @param history the configuration versions, oldest first @param fencings the fencing history, oldest first @param documents the configuration files of other components, by name @param leader the leader's name; empty before the first election @param term the term in which it became leader @param bulletin the undelivered alerts @param departed the certificate ids of former members */
 public record ClusterState(
         Element cib,
         Membership membership,
@@ -44,13 +28,13 @@ public record ClusterState(
         Bulletin bulletin,
         Set<String> departed) {
 
-    /** Older states of the configuration are forgotten beyond this many. */
+    /** Number of configuration versions kept. */
     static final int MAX_HISTORY = 100;
 
-    /** Older attempts to fence are forgotten beyond this many. */
+    /** Number of fencing records kept. */
     static final int MAX_FENCINGS = 100;
 
-    /** Keeps copies. */
+    /** Copies the collections. */
     public ClusterState {
         sessions = Collections.unmodifiableMap(new LinkedHashMap<>(sessions));
         pending = List.copyOf(pending);
@@ -60,7 +44,7 @@ public record ClusterState(
         departed = Collections.unmodifiableSet(new TreeSet<>(departed));
     }
 
-    /** That of a cluster in which nothing has happened yet. */
+    /** Returns the state of a newly created cluster. */
     public static ClusterState initial(Membership membership) {
         return new ClusterState(
                 Cibs.empty(membership),
@@ -76,39 +60,39 @@ public record ClusterState(
                 Set.of());
     }
 
-    /** The configuration's version: {@code admin_epoch.epoch}. */
+    /** Returns the configuration version: {@code admin_epoch.epoch}. */
     public String version() {
         return cib.attribute("admin_epoch", "0") + '.' + cib.attribute("epoch", "0");
     }
 
-    /** The configuration section. */
+    /** Returns the configuration section of the CIB. */
     public Element configuration() {
         return cib.childOrEmpty("configuration");
     }
 
-    /** The session of a node, or null before it came first. */
+    /** Returns a node's session, or null if the node has never joined. */
     public @Nullable NodeSession session(String node) {
         return sessions.get(node);
     }
 
-    /** How often a node has come so far. */
+    /** Returns the number of times a node has joined. */
     public long sessionNumber(String node) {
         NodeSession session = sessions.get(node);
         return session == null ? 0 : session.number();
     }
 
-    /** Whether a node is there. */
+    /** Returns whether a node is online. */
     public boolean isUp(String node) {
         NodeSession session = sessions.get(node);
         return session != null && session.up();
     }
 
-    /** A property of the cluster, or null. */
+    /** Returns a cluster property, or null if it is unset. */
     public @Nullable String property(String name) {
         return Cibs.property(cib, name);
     }
 
-    /** A state on its way from one to the next: the one place that knows all parts. */
+    /** Mutable copy from which the next state is built, so that only this class lists all components. */
     private static final class Draft {
         private Element cib;
         private Membership membership;
@@ -158,7 +142,7 @@ public record ClusterState(
         return draft.state();
     }
 
-    /** The same with another information base. */
+    /** Returns a copy with the CIB replaced. */
     public ClusterState with(Element changed) {
         return changed(draft -> draft.cib = changed);
     }
@@ -167,7 +151,7 @@ public record ClusterState(
         return changed(draft -> draft.bulletin = changed);
     }
 
-    /** The same with other members; who is none of them any more has departed. */
+    /** Returns a copy with the membership replaced. Removed members are added to {@code departed}. */
     ClusterState with(Membership changed) {
         Set<String> gone = new HashSet<>(departed);
         membership.members().forEach(member -> gone.add(member.certificateId()));
@@ -213,7 +197,7 @@ public record ClusterState(
         return changed;
     }
 
-    /** The same with what is known of a node changed; one update more is counted. */
+    /** Returns a copy with a node's status changed and {@code num_updates} incremented. */
     ClusterState withNode(String node, UnaryOperator<Element> change) {
         String id = Cibs.nodeId(cib, membership, node);
         return with(Cibs.counted(NodeStates.changed(cib, id, node, change)));

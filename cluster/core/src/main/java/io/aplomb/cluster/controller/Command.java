@@ -7,16 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A change to what the cluster has agreed on. Committed first, then applied on every node. */
+/** A change to the replicated cluster state. It is committed first, then applied on every node. Immutable. */
 public sealed interface Command {
 
-    /**
-     * Another configuration.
-     *
-     * @param expectedVersion refused where the version is another; null to replace whatever is
-     *     there
-     * @param atMs the author's clock, in milliseconds since 1970
-     */
+    /** Replaces the configuration. @param expectedVersion the command is refused if the current version differs; null to replace unconditionally @param atMs the author's clock, in milliseconds since the epoch */
     record ReplaceConfiguration(
             Element configuration,
             @Nullable String expectedVersion,
@@ -25,28 +19,18 @@ public sealed interface Command {
             long atMs)
             implements Command {}
 
-    /**
-     * Other members, or the same with other addresses.
-     *
-     * @param known what whoever wants it takes for the members: refused when somebody else has
-     *     changed them meanwhile; null for whatever they are
-     */
+    /** Changes the members or their addresses. @param known the membership that the caller expects; the command is refused if it has changed. Null to change it unconditionally */
     record ChangeMembership(@Nullable Membership known, Membership membership) implements Command {}
 
-    /**
-     * A leader's first command in its term. Of the very first one the state begins: nodes that join
-     * later, or start again, go through the log from its begin and know other members by then.
-     *
-     * @param founders the members, where this leader knows of no office before; else null
-     */
+    /** A leader's first command in its term. The very first one also initializes the state, because nodes that join or restart later replay the log from the start while configured with a different membership. @param founders the initial members if the leader knows of no predecessor; otherwise null */
     record TakeOffice(String node, long term, @Nullable Membership founders) implements Command {
-        /** One of a cluster that was led before. */
+        /** Creates the command for a cluster that has had a leader before. */
         public TakeOffice(String node, long term) {
             this(node, term, null);
         }
     }
 
-    /** A node is there; what was known of it before counts no longer. */
+    /** Starts a new session for a node and discards its previous status. */
     record NodeUp(String node, String incarnation, Map<String, String> attributes, long atMs)
             implements Command {
         public NodeUp {
@@ -54,38 +38,24 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * A node is believed lost, or was not lost after all.
-     *
-     * @param barred whether voters give the session no voice any more
-     */
+    /** Revokes the session of a node that is believed lost, or reinstates it. @param barred whether voters stop granting leases to the session */
     record BarSession(String node, long session, boolean barred) implements Command {}
 
-    /**
-     * A session is over.
-     *
-     * @param clean nothing runs there any more: it left in order
-     * @param cause in words
-     */
+    /** Ends a session. @param clean whether the node is known to run no resources any more @param cause a human-readable reason */
     record NodeDown(String node, long session, boolean clean, String cause, long atMs)
             implements Command {}
 
-    /** A node asks, or is asked, to leave in order; its resources go elsewhere first. */
+    /** Requests a clean shutdown of a node; its resources are moved first. */
     record RequestShutdown(String node, long atMs) implements Command {}
 
-    /** Orders of the leader of a term, refused when that is no longer so. */
+    /** Records operation requests from the leader of a term. Refused if that term has ended. */
     record GiveOrders(long term, List<PendingOrder> orders) implements Command {
         public GiveOrders {
             orders = List.copyOf(orders);
         }
     }
 
-    /**
-     * What came of orders, or of recurring ones again.
-     *
-     * @param first the number of the first result in the node's session; one that is recorded
-     *     already is passed over, one that leaves a gap refused
-     */
+    /** Records operation results, including new results of recurring operations. @param first the sequence number of the first result within the node's session. Results already recorded are skipped, and a gap is refused */
     record RecordResults(
             String node, long session, long first, List<OperationResult> results, long atMs)
             implements Command {
@@ -94,20 +64,13 @@ public sealed interface Command {
         }
     }
 
-    /** The leader does not wait for an answer any longer. */
+    /** Records that the leader has stopped waiting for an operation's result. */
     record ExpireOrder(String node, OperationOrder order, long atMs) implements Command {}
 
-    /** A transient attribute of a node; null takes it away. */
+    /** Sets a transient node attribute, or removes it if the value is null. */
     record SetAttribute(String node, String name, @Nullable String value) implements Command {}
 
-    /**
-     * Failures are forgotten, and what is known of a resource is found out anew.
-     *
-     * @param resource null for all
-     * @param node null for all
-     * @param operation only failures of this one, null for all
-     * @param historyToo also results that are no failures
-     */
+    /** Clears failures, so that the resource is probed again. @param resource null for all resources @param node null for all nodes @param operation the operation whose failures are cleared; null for all @param historyToo whether to also clear history that contains no failure */
     record CleanUp(
             @Nullable String resource,
             @Nullable String node,
@@ -115,32 +78,22 @@ public sealed interface Command {
             boolean historyToo)
             implements Command {}
 
-    /** The failures of a resource count no longer; its history stays. */
+    /** Clears a resource's fail counts but keeps its operation history. */
     record ClearFailures(String resource, String node) implements Command {}
 
-    /** A node forgets a resource. */
+    /** Removes a resource's operation history from a node. */
     record ForgetResource(String node, String resource) implements Command {}
 
-    /**
-     * A node was fenced, or it was tried in vain.
-     *
-     * @param session the node's last one when it was begun: refused where the node has come again
-     *     since, for what ran then says nothing of what runs now; {@link #ANY_SESSION} where a
-     *     person says so
-     */
+    /** Records a fencing attempt, successful or not. @param session the target's session when fencing started. The command is refused if the node has rejoined since, because the result says nothing about the new session. {@link #ANY_SESSION} for an operator's confirmation */
     record RecordFencing(FencingRecord fencing, long session) implements Command {
-        /** Of whatever session there is. */
+        /** Matches any session. */
         public static final long ANY_SESSION = -1;
     }
 
-    /** A ticket is granted, revoked, put on standby. */
+    /** Grants or revokes a ticket, or puts it in standby. */
     record SetTicket(String ticket, String attribute, String value) implements Command {}
 
-    /**
-     * The configuration of another part.
-     *
-     * @param expectedVersion refused where the version is another; -1 to replace whatever is there
-     */
+    /** Stores the configuration file of another component. @param expectedVersion the command is refused if the current version differs; -1 to replace unconditionally */
     record PutDocument(
             String name,
             String content,
@@ -150,11 +103,7 @@ public sealed interface Command {
             long atMs)
             implements Command {}
 
-    /**
-     * Recipients of alerts were told.
-     *
-     * @param marks by each the number of the last news it was told
-     */
+    /** Records that alerts were delivered. @param marks for each recipient, the number of the last record delivered */
     record AlertsTold(Map<String, Long> marks) implements Command {
         public AlertsTold {
             marks = Collections.unmodifiableMap(new LinkedHashMap<>(marks));

@@ -5,53 +5,37 @@ import static io.aplomb.cluster.controller.Cibs.element;
 import io.aplomb.cluster.model.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Commands and replies as octets, for the replicated log. Pure. */
+/** Binary codec for the commands and replies of the replicated log. Pure. */
 public final class CommandCodec {
     private CommandCodec() {}
 
     private static final String GIVEN = "given";
 
-    /**
-     * A command of the log.
-     *
-     * @param atMs when it was given, in milliseconds since 1970; 0 where that is not known
-     */
+    /** A log entry. @param atMs when the command was submitted, in milliseconds since the epoch; 0 if unknown */
     public record Entry(Command command, long atMs) {}
 
-    /** Octets of a command. */
+    /** Encodes a command without a timestamp. */
     public static byte[] encode(Command command) {
         return ElementCodec.encode(tree(command));
     }
 
-    /**
-     * Octets of a command for the log.
-     *
-     * @param atMs when it is given, in milliseconds since 1970
-     */
+    /** Encodes a command for the log. @param atMs the submission time, in milliseconds since the epoch */
     public static byte[] encode(Command command, long atMs) {
         return ElementCodec.encode(tree(command).with(GIVEN, number(atMs)));
     }
 
-    /**
-     * The entry of octets.
-     *
-     * @throws IllegalArgumentException when they are none
-     */
+    /** Decodes a log entry. @throws IllegalArgumentException if the bytes are malformed */
     public static Entry decodeEntry(byte[] octets) {
         Element tree = ElementCodec.decode(octets);
         return new Entry(command(tree), Trees.number(tree, GIVEN));
     }
 
-    /**
-     * The command of octets.
-     *
-     * @throws IllegalArgumentException when they are none
-     */
+    /** Decodes a command. @throws IllegalArgumentException if the bytes are malformed */
     public static Command decode(byte[] octets) {
         return command(ElementCodec.decode(octets));
     }
 
-    /** Octets of a reply. */
+    /** Encodes a reply. */
     public static byte[] encode(Reply reply) {
         return ElementCodec.encode(
                 switch (reply) {
@@ -61,11 +45,7 @@ public final class CommandCodec {
                 });
     }
 
-    /**
-     * The reply of octets.
-     *
-     * @throws IllegalArgumentException when they are none
-     */
+    /** Decodes a reply. @throws IllegalArgumentException if the bytes are malformed */
     public static Reply decodeReply(byte[] octets) {
         Element tree = ElementCodec.decode(octets);
         return tree.is("accepted")
@@ -268,7 +248,7 @@ public final class CommandCodec {
                             Trees.text(tree, "comment"),
                             atMs);
             default ->
-                    throw new IllegalArgumentException("no command is named '" + tree.name() + "'");
+                    throw new IllegalArgumentException("unknown command '" + tree.name() + "'");
         };
     }
 }

@@ -13,32 +13,32 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node does for the cluster: it comes and goes, carries out orders, tells results, and
- * when it leads decides ({@link Office}). From inputs to effects; no socket, thread or clock
- * inside.
+ * State machine of one cluster node: joins and leaves, executes operation requests, reports
+ * their results and, on the leader, runs {@link Office}. Maps inputs to effects and contains no
+ * socket, thread or clock.
  *
  * <pre>
- *             NodeUp committed              lease lapsed, or session ended by others
- *   OUT ---------------------------> IN ------------------------------------------> STOPPING
- *    ^                               |                                                 |
- *    |        LEFT <-----------------'  NodeDown committed after it asked to leave     |
- *    '---------------------------------------------------------------------------------'
- *                         all stopped, and the end of the session committed
+ *            NodeUp committed              lease expired, or session ended by others
+ *  OUT ---------------------------> IN ------------------------------------------> STOPPING
+ *   ^                               |                                                 |
+ *   |        LEFT <-----------------'  NodeDown committed after it asked to leave     |
+ *   '---------------------------------------------------------------------------------'
+ *                        all stopped, and the end of the session committed
  * </pre>
  *
- * <p>Not for several threads at once.
+ * <p>Not thread-safe.
  */
 public final class Controller {
-    /** How long a command that came to nothing rests before it is tried again. */
+    /** Delay before retrying a command that was not committed. */
     private static final long RETRY_NS = 100_000_000;
 
-    /** How long a command may be under way before it is tried again whatever is known of it. */
+    /** Time after which an in-flight command is resubmitted even if no failure was reported. */
     private static final long LOST_NS = 5_000_000_000L;
 
-    /** Between two tellings of what may have been lost with a link. */
+    /** Interval for resending messages that a link failure may have lost. */
     private static final long TELL_NS = 250_000_000;
 
-    /** An order is given again within seconds, and far fewer are given meanwhile. */
+    /** Number of request ids kept to detect duplicates. A request is resent within seconds, during which far fewer are dispatched. */
     private static final int MOST_BEGUN = 10_000;
 
     private enum Phase {
@@ -57,7 +57,7 @@ public final class Controller {
     private final Outbox outbox = new Outbox();
     private final Map<String, Peer> peers = new HashMap<>();
 
-    /** The newest orders of this session: one that is given again is not done again. */
+    /** The most recent requests started in this session, so that a duplicate is not executed again. */
     private final SequencedSet<OperationOrder.Id> begun = new LinkedHashSet<>();
 
     private final List<PendingOrder> held = new ArrayList<>();
@@ -70,23 +70,19 @@ public final class Controller {
     private boolean allStopped;
     private @Nullable String leader;
 
-    /** Of the store: what was told of an older one is out of date. */
+    /** The latest Raft term seen. Inputs from older terms are stale. */
     private long knownTerm;
 
-    /** Why this node takes no part yet; any thread may ask. */
+    /** Why this node does not participate yet. Readable from any thread. */
     private volatile String waiting = "";
 
     private long tryAgainNs = Long.MIN_VALUE;
     private long toldNs;
 
-    /** What is known of the way to another node. */
+    /** The state of the link to another node. */
     record Peer(boolean up, Input.@Nullable Loss cause, long sinceNs) {}
 
-    /**
-     * @param incarnation of this process: made anew at each start
-     * @param attributes that the node comes with, as transient attributes
-     * @param startNs when the process started
-     */
+    /** Creates a controller. @param incarnation identifies this process; new at each start @param attributes the transient attributes that the node sets when it joins @param startNs the monotonic time at which the process started */
     public Controller(
             String self, String incarnation, Map<String, String> attributes, long startNs) {
         this.self = self;
@@ -97,7 +93,7 @@ public final class Controller {
         this.generations = new Generations(self, startNs);
     }
 
-    /** Something happened. What is to be done about it, in this order. */
+    /** Processes an input and returns the effects, which the caller must perform in order. */
     public List<Effect> on(Input input, Now now) {
         effects = new ArrayList<>();
         switch (input) {
@@ -143,32 +139,32 @@ public final class Controller {
         return effects;
     }
 
-    /** Whether something is due soon, so that time should be told more often. */
+    /** Returns whether work is due soon, so that the caller should send ticks more often. */
     public boolean isBusy() {
         return office.isBusy() || phase != Phase.IN || !outbox.isEmpty() || leader == null;
     }
 
-    /** Who leads, as this node was told; null for nobody. */
+    /** Returns the leader known to this node, or null if there is none. */
     public @Nullable String leader() {
         return leader;
     }
 
-    /** The term for which this node was told that it leads; negative when it does not. */
+    /** Returns the term in which this node is the leader, or a negative value if it is not. */
     public long leadsTerm() {
         return office.electedTerm();
     }
 
-    /** Why this node takes no part yet, for people; empty when it does. From any thread. */
+    /** Returns why this node does not participate yet, or the empty string if it does. Thread-safe. */
     public String waiting() {
         return waiting;
     }
 
-    /** Whether a node that is there has said that it belongs to the same generation. */
+    /** Returns whether a connected node has reported the same generation as this one. */
     public boolean isOfThisGeneration(String node) {
         return generations.hasMet(node);
     }
 
-    /** Whether this node leads and its office is committed. */
+    /** Returns whether this node is the leader and its {@link Command.TakeOffice} is committed. */
     public boolean isInOffice() {
         return office.isTaken();
     }
@@ -185,7 +181,7 @@ public final class Controller {
         office.applied(applied.command(), applied.reply(), applied.state(), now, effects);
     }
 
-    /** By the wall clock of who gave the command: a node that starts hears of old ones. */
+    /** Uses the submitter's wall clock for the event time, because a starting node replays old commands. */
     private static Now whenGiven(Input.Applied applied, Now now) {
         return applied.givenMs() > 0
                 ? new Now(now.monotonicNs(), applied.givenMs(), now.zone())
@@ -198,7 +194,7 @@ public final class Controller {
             case Command.NodeUp up -> {
                 enter(after);
                 updateLeases(after);
-                report(ClusterEvent.Kind.NODE_UP, up.node(), "is there", now);
+                report(ClusterEvent.Kind.NODE_UP, up.node(), "is online", now);
             }
             case Command.BarSession bar -> {
                 updateLeases(after);
@@ -221,10 +217,11 @@ public final class Controller {
                 reportFencing(fencing.fencing(), now);
             }
             case Command.ChangeMembership _ -> {
-                // first: the lease of one who gets a second voter beside him may lapse by it
+                // Set the policy first: adding a second voter can make the first one's lease
+                // expire.
                 effects.add(new Effect.OnLapse(alone.lapsePolicy(after)));
                 updateLeases(after);
-                report(ClusterEvent.Kind.MEMBERSHIP, "", "other nodes belong to the cluster", now);
+                report(ClusterEvent.Kind.MEMBERSHIP, "", "the cluster membership changed", now);
             }
             case Command.ReplaceConfiguration replace -> {
                 updateLeases(after);
@@ -252,7 +249,7 @@ public final class Controller {
                     Command.SetTicket _,
                     Command.AlertsTold _,
                     Command.PutDocument _ -> {
-                // nothing here changes by it, or what follows from the state is done later
+                // These need no local action, or a later step derives it from the state.
             }
         }
     }
@@ -262,10 +259,7 @@ public final class Controller {
         return session == null ? 0 : session.lastResult();
     }
 
-    /**
-     * This process has a session of its own, perhaps. Told once more, as a command that was given
-     * twice is, it changes nothing; what is being stopped here is stopped first.
-     */
+    /** Enters the IN phase if the state contains a session for this process. Idempotent, because a command can be committed twice. A stop in progress completes first. */
     private void enter(ClusterState after) {
         if (phase != Phase.OUT || !hasSession(after)) {
             return;
@@ -279,13 +273,13 @@ public final class Controller {
         held.clear();
     }
 
-    /** A session is over. */
+    /** Handles the end of a session. */
     private void ended(Command.NodeDown down, @Nullable ClusterState before, Now now) {
         boolean mine = down.node().equals(self) && joined;
         if (mine && down.clean() && leaving) {
             leave();
         } else if (mine && phase == Phase.IN) {
-            stopEverything("the session is over: " + down.cause());
+            stopEverything("the session has ended: " + down.cause());
         }
         boolean known = before != null && before.isUp(down.node());
         if (known) {
@@ -322,7 +316,7 @@ public final class Controller {
         state = restored;
         generations.seen(restored);
         if (phase == Phase.IN && !hasSession(restored)) {
-            stopEverything("the session is over");
+            stopEverything("the session has ended");
         }
         enter(restored);
         updateLeases(restored);
@@ -338,7 +332,8 @@ public final class Controller {
                 voters.add(member.name());
             }
         }
-        // No session of another generation has the same number: voices for one count in no other.
+        // Make session numbers unique across generations, so that a grant from one is invalid in
+        // another.
         long generation = of.membership().generation() << (Integer.SIZE - 1);
         Map<String, Long> open = new LinkedHashMap<>();
         of.sessions()
@@ -351,7 +346,7 @@ public final class Controller {
         effects.add(new Effect.UpdateLeases(voters, joined, open, LeaseSettings.of(of).leaseMs()));
     }
 
-    /** The leader is told how long this node's voice for a barred session still counts. */
+    /** Reports to the leader how long this node's last grant to a revoked session remains valid. */
     private void tellBarred(ClusterState of, String node) {
         NodeSession session = of.session(node);
         String to = of.leader();
@@ -361,7 +356,7 @@ public final class Controller {
         }
     }
 
-    /** Messages get lost with links. */
+    /** Periodically resends messages, which are lost when a link fails. */
     private void tellAgain(Now now) {
         ClusterState known = state;
         if (known != null && now.monotonicNs() - toldNs > TELL_NS) {
@@ -468,23 +463,23 @@ public final class Controller {
         report(
                 ClusterEvent.Kind.LEASE_LAPSED,
                 self,
-                "no majority of voters answers: "
+                "no majority of voters is responding: "
                         + (policy == LapsePolicy.FREEZE
-                                ? "what runs here stays, nothing is started"
-                                : "resources here are stopped"),
+                                ? "local resources keep running, nothing is started"
+                                : "stopping local resources"),
                 now);
         if (policy != LapsePolicy.FREEZE) {
-            stopEverything("the lease is over");
+            stopEverything("the lease has expired");
         }
     }
 
-    /** What this node owes the cluster at this moment. */
+    /** Performs the work that is due in the current phase. */
     private void live(ClusterState known, Now now) {
         switch (phase) {
             case OUT -> join(known, now);
             case IN -> {
                 if (!hasSession(known)) {
-                    stopEverything("the session is over");
+                    stopEverything("the session has ended");
                     return;
                 }
                 takeOrders(known, now);
@@ -495,7 +490,7 @@ public final class Controller {
             }
             case STOPPING -> endSession(known, now);
             case LEFT -> {
-                // nothing is owed any more
+                // Nothing to do after leaving.
             }
         }
     }
@@ -508,13 +503,13 @@ public final class Controller {
         return true;
     }
 
-    /** Whether the cluster counts on this process. */
+    /** Returns whether this process has an active session. */
     private boolean hasSession(ClusterState known) {
         NodeSession session = known.session(self);
         return session != null && session.up() && session.incarnation().equals(incarnation);
     }
 
-    /** The log may not have been gone through to where this node came. */
+    /** Returns whether this node is a member. Log replay may not have reached its addition yet. */
     private boolean isMember(ClusterState known) {
         return known.term() > 0 && known.membership().find(self).isPresent();
     }
@@ -530,20 +525,20 @@ public final class Controller {
         }
     }
 
-    /** All is stopped: if others still count this session, it is ended here. */
+    /** Once all resources are stopped, ends the session if it is still active. */
     private void endSession(ClusterState known, Now now) {
         if (!allStopped) {
             return;
         }
         NodeSession session = known.session(self);
         if (leaving && leader == null) {
-            // nobody is left who could be told
+            // There is no leader to notify.
             leave();
         } else if (session == null || !hasSession(known)) {
             phase = Phase.OUT;
             tryAgainNs = Long.MIN_VALUE;
         } else if (mayTry(now)) {
-            String cause = "it stopped its resources itself, for its lease was over";
+            String cause = "it stopped its resources because its lease expired";
             submit(new Command.NodeDown(self, session.number(), true, cause, now.wallMs()));
         }
     }
@@ -552,12 +547,13 @@ public final class Controller {
         NodeSession session = Objects.requireNonNull(known.session(self));
         boolean runsResources =
                 known.membership().find(self).filter(Member::runsResources).isPresent();
-        // while it waits for those it left behind it runs nothing, and decides nothing either
+        // A node that waits for the members of an earlier generation runs no resources and
+        // schedules nothing.
         boolean idle = !runsResources || generations.waits(known);
         if (idle && mayTry(now)) {
             submit(
                     new Command.NodeDown(
-                            self, session.number(), true, "it left in order", now.wallMs()));
+                            self, session.number(), true, "it shut down cleanly", now.wallMs()));
         } else if (!idle && !asked(known) && mayTry(now)) {
             submit(new Command.RequestShutdown(self, now.wallMs()));
         }
@@ -594,7 +590,7 @@ public final class Controller {
                     ClusterEvent.Kind.OPERATION,
                     self,
                     order.order().resource(),
-                    order.order().operation() + " begins",
+                    order.order().operation() + " started",
                     now);
         } else {
             held.add(order);

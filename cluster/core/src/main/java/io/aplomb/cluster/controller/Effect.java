@@ -3,36 +3,28 @@ package io.aplomb.cluster.controller;
 import java.util.Map;
 import java.util.Set;
 
-/** What a node's controller wants done. In the order given; none may be left out. */
+/** An action that the controller asks its caller to perform. Effects must be performed in order, and none may be skipped. */
 public sealed interface Effect {
 
-    /** A command for the log. If it is not committed, {@link Input.NotCommitted} says so. */
+    /** Submits a command to the log. If it is not committed, the caller sends {@link Input.NotCommitted}. */
     record Submit(Command command) implements Effect {}
 
-    /** A message to another node. */
+    /** Sends a message to another node. */
     record Send(String to, Message message) implements Effect {}
 
-    /** An operation here. */
+    /** Executes an operation on this node. */
     record Execute(OperationOrder order) implements Effect {}
 
-    /** The executor forgets a resource: what recurs for it ends. */
+    /** Removes a resource from the executor and cancels its recurring operations. */
     record Forget(String resource) implements Effect {}
 
-    /**
-     * All that runs here is to stop, and nothing may start, until {@link Input.AllStopped} is said.
-     * It is for what this node may not run any longer: the guard does it if need be.
-     */
+    /** Stops all local resources and blocks starts until {@link Input.AllStopped}. Used when this node may no longer run resources; the lease watchdog enforces it if necessary. */
     record StopEverything(String reason) implements Effect {}
 
-    /** A device is to fence a node; {@link Input.FencingFinished} says what came of it. */
+    /** Fences a node with a device. The caller replies with {@link Input.FencingFinished}. */
     record Fence(String target, String action, long timeoutMs, long delayMs) implements Effect {}
 
-    /**
-     * {@link Leases#update}, at once and before anything else is done; then a beat to everybody.
-     *
-     * @param open sessions that are there and not barred, by numbers that no other generation has
-     * @param leaseMs how long voices of this node count from now on
-     */
+    /** Calls {@link Leases#update} immediately, before any later effect, then sends a heartbeat to every peer. @param open the active, unrevoked sessions, with numbers that are unique across generations @param leaseMs the duration of this node's future grants */
     record UpdateLeases(Set<String> voters, boolean joined, Map<String, Long> open, int leaseMs)
             implements Effect {
         public UpdateLeases {
@@ -41,30 +33,21 @@ public sealed interface Effect {
         }
     }
 
-    /**
-     * {@link Leases#remainingMs} is asked, after all updates before it, and told to the leader as
-     * {@link Message.Barred}.
-     */
+    /** Queries {@link Leases#remainingMs}, after all preceding updates, and sends it to the leader as {@link Message.Barred}. */
     record TellBarred(String to, String node, long session, int bar) implements Effect {}
 
-    /** What the guard does when the lease lapses. */
+    /** Sets what the lease watchdog does when the lease expires. */
     record OnLapse(LapsePolicy policy) implements Effect {}
 
-    /**
-     * The group of voters is made anew with this node alone, because the other one of two is gone
-     * for certain, or the administrator wants it so.
-     */
+    /** Recreates the voter group with this node alone, because the other of two nodes is certainly down or the operator requires it. */
     record GoOnAlone(String reason) implements Effect {}
 
-    /**
-     * The others went on without this node: all that runs here is to stop, its data are wiped, and
-     * it joins them in their generation.
-     */
+    /** The other nodes continued without this one: stops all local resources, wipes the local data and joins their generation. */
     record BeginAnew(long generation) implements Effect {}
 
-    /** This node has left the cluster in order: its process may end. */
+    /** This node has left the cluster cleanly, and its process may exit. */
     record Left() implements Effect {}
 
-    /** Something happened that people may want to know. */
+    /** Reports an event to operators. */
     record Report(ClusterEvent event) implements Effect {}
 }

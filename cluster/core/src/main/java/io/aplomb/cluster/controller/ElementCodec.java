@@ -13,19 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Trees as octets, for the replicated log and its snapshots.
- *
- * <p>A tree is its name, attributes, children and line; numbers have a variable length; a text that
- * came before is named by its number. Pure.
- */
+/** Binary codec for element trees, used for the replicated log and its snapshots. <p>An element is encoded as its name, attributes, line and children. Numbers have a variable length, and a repeated string is replaced by its index. Pure. */
 public final class ElementCodec {
     private static final byte FORMAT = 1;
     private static final int MAX_DEPTH = 200;
 
     private ElementCodec() {}
 
-    /** Octets of a tree. */
+    /** Encodes a tree. */
     public static byte[] encode(Element element) {
         ByteArrayOutputStream octets = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(octets)) {
@@ -37,11 +32,7 @@ public final class ElementCodec {
         return octets.toByteArray();
     }
 
-    /**
-     * The tree of octets.
-     *
-     * @throws IllegalArgumentException when they are none
-     */
+    /** Decodes a tree. @throws IllegalArgumentException if the bytes are malformed */
     public static Element decode(byte[] octets) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(octets))) {
             byte format = in.readByte();
@@ -140,11 +131,11 @@ public final class ElementCodec {
             return text;
         }
 
-        /** Of things of at least one octet each. */
+        /** Reads a count. Each item takes at least one byte, so a valid count cannot exceed the input size. */
         private int count() throws IOException {
             int count = number();
             if (count < 0 || count > size) {
-                throw new IllegalArgumentException("a count of " + count);
+                throw new IllegalArgumentException("invalid count " + count);
             }
             return count;
         }
@@ -158,7 +149,7 @@ public final class ElementCodec {
                     return value;
                 }
             }
-            throw new IllegalArgumentException("a number of more than five octets");
+            throw new IllegalArgumentException("a number is longer than five bytes");
         }
     }
 }

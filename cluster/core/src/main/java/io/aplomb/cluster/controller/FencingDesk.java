@@ -10,35 +10,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Fencing, as a leader has it done: by devices where there are some, else by the end of the lease.
- * A node whose lease is over, and which stops by itself what it may not run, is as good as fenced;
- * docs/safety.md says what that rests on. Not for several threads at once.
- *
- * <p>With {@code stonith-watchdog-timeout} the end of a lease is not taken for the end of what ran:
- * the node's guard has its stop margin then, and where it does not make it, or does not run, the
- * watchdog has its time. After both, counted from when this node knows that the lease is over, the
- * lost node runs nothing whatever state it is in. A node that fed no watchdog when it was last
- * heard cannot be counted on to do so. Devices go first; when they fail, the watchdog has its turn
- * (Pacemaker Explained, "Cluster Options": {@code stonith-watchdog-timeout}).
- */
+/** Leader-side fencing: uses fence devices if any are configured, and lease expiry otherwise. A node whose lease has expired stops its own resources and therefore counts as fenced; docs/safety.md states the assumptions. Not thread-safe. <p>With {@code stonith-watchdog-timeout}, lease expiry alone is not sufficient. The node's lease watchdog has the stop margin to stop the resources; if it fails or is not running, the watchdog device resets the machine after its timeout. After both periods, counted from when the leader knows that the lease has expired, the lost node runs nothing, whatever its state. This does not hold for a node that fed no watchdog device when it was last seen. Fence devices are tried first, and the watchdog is the fallback (Pacemaker Explained, "Cluster Options": {@code stonith-watchdog-timeout}). */
 final class FencingDesk {
     private static final long MILLISECOND_NS = 1_000_000;
     private static final long TIMEOUT_MS = 60_000;
     private static final long MAX_REST_NS = 10_000 * MILLISECOND_NS;
 
     private static final String NO_WATCHDOG =
-            "it fed no watchdog when it was last heard, and stonith-watchdog-timeout relies on that";
+            "it was not feeding a watchdog when last seen, which"
+ + " stonith-watchdog-timeout requires";
 
     private final String self;
 
-    /** Nodes to be fenced by the end of their lease, with what was to be done to them. */
+    /** Nodes to be fenced by lease expiry, with the requested action. */
     private final Map<String, String> condemned = new HashMap<>();
 
-    /** Since when the leases of those are known to be over. */
+    /** When each of those nodes' leases was first known to have expired. */
     private final Map<String, Long> overNs = new HashMap<>();
 
-    /** Nodes whose record by lease is under way. */
+    /** Nodes whose fencing record is submitted but not yet committed. */
     private final Set<String> recording = new HashSet<>();
 
     private final Map<String, Integer> failures = new HashMap<>();
@@ -56,17 +46,17 @@ final class FencingDesk {
         restUntilNs = Long.MIN_VALUE;
     }
 
-    /** Whether a node is to be fenced, though it may be there. */
+    /** Returns whether a node is scheduled for fencing by lease expiry, even if it is online. */
     boolean isCondemned(String node) {
         return condemned.containsKey(node);
     }
 
-    /** After fencing failed there is a rest before it is decided anew. */
+    /** Returns false during the backoff after a fencing failure, when the scheduler must not run. */
     boolean mayDecide(Now now) {
         return now.monotonicNs() >= restUntilNs;
     }
 
-    /** A step asks for it. */
+    /** Starts the fencing that a transition step requests. */
     void fence(Step step, String node, ClusterState state, Now now, List<Effect> effects) {
         String action = step.parameters().getOrDefault("CRM_meta_stonith_action", "reboot");
         boolean devicesFailed = failures.containsKey(node) && Watchdogs.goneMs(state).isPresent();
@@ -80,7 +70,7 @@ final class FencingDesk {
         }
     }
 
-    /** Whose lease is over, and whose watchdog has had its time where that counts, is fenced. */
+    /** Records as fenced each node whose lease has expired and, if required, whose watchdog timeout has elapsed. */
     void work(ClusterState state, Now now, List<Effect> effects) {
         Optional<Long> goneMs = Watchdogs.goneMs(state);
         condemned.forEach(
@@ -121,10 +111,7 @@ final class FencingDesk {
                         new Command.RecordFencing(fencing, Command.RecordFencing.ANY_SESSION)));
     }
 
-    /**
-     * A node has come again; whether it was waited for its watchdog, which is of no use now: what
-     * it ran before is looked for on it.
-     */
+    /** Handles a node that rejoined, and returns whether its watchdog timeout was being awaited. The wait is cancelled, because probes now find what runs on the node. */
     boolean returned(String node) {
         boolean waiting = overNs.containsKey(node) && !recording.contains(node);
         if (waiting) {
@@ -133,7 +120,7 @@ final class FencingDesk {
         return waiting;
     }
 
-    /** The record came too late. */
+    /** Cancels the fencing of a node that rejoined before its record was committed. */
     void dropped(String node) {
         recording.remove(node);
         condemned.remove(node);

@@ -1,15 +1,6 @@
 package io.aplomb.cluster.controller;
 
-/**
- * One attempt to fence.
- *
- * @param action off, reboot, on
- * @param device what did it; {@code lease} where its lease was over, {@code watchdog} where its
- *     watchdog has had its time besides, {@code human} where a person said so
- * @param by the node that carried it out
- * @param atMs when it ended, in milliseconds since 1970
- * @param detail why it failed; empty where it did not
- */
+/** One entry of the fencing history. @param action off, reboot or on @param device the fence device, or {@code lease} for lease expiry, {@code watchdog} for lease expiry plus the watchdog timeout, {@code human} for an operator's confirmation @param by the node that performed the fencing @param atMs when it ended, in milliseconds since the epoch @param detail the reason for the failure; empty on success */
 public record FencingRecord(
         String target,
         String action,
@@ -18,12 +9,12 @@ public record FencingRecord(
         boolean succeeded,
         long atMs,
         String detail) {
-    /** The device where the end of a lease was enough. */
+    /** The device name for fencing by lease expiry. */
     public static final String LEASE = "lease";
 
-    /** The device where the node's own watchdog has reset it by now. */
+    /** The device name for a node that its own watchdog must have reset by now. */
     public static final String WATCHDOG = "watchdog";
 
-    /** The device where a person said that the node is down. */
+    /** The device name for an operator's confirmation that the node is down. */
     public static final String HUMAN = "human";
 }

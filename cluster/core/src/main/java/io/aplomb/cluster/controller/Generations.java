@@ -8,34 +8,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A cluster that has lost its majority can go on with one node alone ({@link Alone}, or a person
- * decides it): that is a new generation, in which the others have no voice until they are back. Two
- * may do so one after the other, each while the other one is off. So
- *
- * <ul>
- *   <li>nodes that meet tell each other their generation, and who is of an older one begins anew;
- *   <li>a node that has gone on alone, and starts again, runs nothing before it has met the others,
- *       or knows that they are off: they may have gone on since.
- * </ul>
- *
- * <p>Not for several threads at once.
- */
+/** Tracks cluster generations. A cluster that has lost its majority can continue with a single node ({@link Alone}, or by an operator's decision). This starts a new generation, in which the other nodes have no vote until they rejoin. Two nodes can each do so while the other is off, so: <ul> <li>nodes exchange their generation when they connect, and the one with the older generation wipes its data and rejoins; <li>a node that continued alone and then restarts runs nothing until it has contacted the others or knows that they are off, because they may have continued since. </ul> <p>Not thread-safe. */
 final class Generations {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** Machines that were switched on together are there by then (Pacemaker's dc-deadtime). */
+    /** Time allowed for machines that were powered on together to appear (Pacemaker's dc-deadtime). */
     private static final long PATIENCE_NS = 20_000 * MILLISECOND_NS;
 
     private final String self;
     private final Set<String> off = new HashSet<>();
 
-    /** What each node that is there has told last. */
+    /** The last generation message from each connected node. */
     private final Map<String, Message.Generation> told = new HashMap<>();
 
     private long youngest;
 
-    /** When the last step to end the waiting was taken; before, when this process started. */
+    /** When fencing was last requested to end the wait; initially, when this process started. */
     private long sinceNs;
 
     private boolean wentOn;
@@ -47,22 +35,22 @@ final class Generations {
         this.sinceNs = startNs;
     }
 
-    /** The log is gone through from its begin: what it says of older generations is no news. */
+    /** Notes the generation of a state. Older generations, seen during log replay, are ignored. */
     void seen(ClusterState state) {
         youngest = Math.max(youngest, state.membership().generation());
     }
 
-    /** This very process goes on alone: it knows why. */
+    /** Records that this process itself decided to continue alone, so it need not wait. */
     void goesOn() {
         wentOn = true;
     }
 
-    /** A person, or a fence device, says that a node is off. */
+    /** Records that an operator or a fence device confirmed that a node is off. */
     void isOff(String node) {
         off.add(node);
     }
 
-    /** Whether this node must not run anything yet. */
+    /** Returns whether this node must not run resources yet. */
     boolean waits(ClusterState state) {
         return !wentOn && isAlone(state) && !awaited(state).isEmpty();
     }
@@ -74,7 +62,7 @@ final class Generations {
                 && members.find(self).filter(Member::votes).isPresent();
     }
 
-    /** Who was left behind and may have gone on since. */
+    /** Returns the members that have not joined this generation and may have started their own. */
     private List<String> awaited(ClusterState state) {
         long generation = state.membership().generation();
         return state.membership().members().stream()
@@ -85,25 +73,25 @@ final class Generations {
                 .toList();
     }
 
-    /** Whether a node that is there is of the same generation, and not alone in it. */
+    /** Returns whether a connected node is in the same generation and is not its only voter. */
     boolean hasMet(String node) {
         Message.Generation theirs = told.get(node);
         return theirs != null && theirs.number() == youngest && !theirs.alone();
     }
 
-    /** A node comes, or is gone: what it told and heard before counts no more. */
+    /** Discards the last message of a node that connected or disconnected. */
     void forget(String node) {
         told.remove(node);
     }
 
-    /** Whether a node has said that it heard how this one stands now. */
+    /** Returns whether a node has acknowledged this node's current generation state. */
     boolean isKnownTo(String node, ClusterState state) {
         Message.Generation theirs = told.get(node);
         return theirs != null
                 && theirs.heard() == Message.Generation.standing(youngest, isAlone(state));
     }
 
-    /** What a node is to be told. */
+    /** Returns the generation message to send to a node. */
     Message.Generation message(String to, ClusterState state) {
         Message.Generation theirs = told.get(to);
         long heard = theirs == null ? 0 : theirs.standing();
@@ -113,7 +101,7 @@ final class Generations {
     void received(
             String from, Message.Generation theirs, ClusterState state, List<Effect> effects) {
         told.put(from, theirs);
-        // Of two that began at the same moment one has to give way, whichever it is.
+        // If both nodes started the same generation alone, the names decide which one yields.
         boolean twins = theirs.number() == youngest && theirs.alone() && isAlone(state);
         boolean older = theirs.number() > youngest || (twins && from.compareTo(self) < 0);
         if (older && !superseded) {
@@ -125,10 +113,7 @@ final class Generations {
         }
     }
 
-    /**
-     * While this node {@link #waits}: says why nothing runs here, and has the others switched off
-     * where a device can do that.
-     */
+    /** While this node {@link #waits}, reports the reason and, if a device is available, fences the missing nodes. */
     void work(
             ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
         if (!explained) {
@@ -155,10 +140,12 @@ final class Generations {
         return peer != null && peer.up();
     }
 
-    /** Why it waits, and what a person can do. */
+    /** Returns why this node waits, and what an operator can do. */
     String reason(ClusterState state) {
         List<String> awaited = awaited(state);
-        return "the cluster once went on with this node alone, and %s may have gone on since: nothing is started here before it is there; if you know that it is off: %s"
+        return ("the cluster previously continued with this node alone, and %s may"
+ + " have continued on its own since: nothing is started here until it"
+ + " is online; if you know that it is off: %s")
                 .formatted(
                         String.join(", ", awaited),
                         awaited.stream()

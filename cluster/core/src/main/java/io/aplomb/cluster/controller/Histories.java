@@ -9,23 +9,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a node's state says of operations that were done there. Pure.
- *
- * <p>Source: Pacemaker Explained, "Operation history"; entries of Pacemaker 2.1.5.
- */
+/** Functions that update the operation history in a node's status. Pure. <p>Source: Pacemaker Explained, "Operation history"; entries written by Pacemaker 2.1.5. */
 final class Histories {
     private static final String CANCEL = "cancel";
 
-    /** Of these only failures are remembered: success leaves nothing behind. */
+    /** Operations that are recorded only when they fail. */
     private static final Set<String> PASSING = Set.of("notify", "delete", "meta-data");
 
-    /** What failures of these come to: the resource may not stay on the node. */
+    /** Operations whose failure bans the resource from the node. */
     private static final Set<String> FATAL = Set.of("start", "stop");
 
     private Histories() {}
 
-    /** The same with a result in it, and its failure counted. */
+    /** Returns the node state with a result recorded and, on failure, the fail count incremented. */
     static Element recorded(Element state, OperationResult result, boolean startIsFatal) {
         OperationOrder order = result.order();
         if (order.operation().equals(CANCEL)) {
@@ -46,7 +42,7 @@ final class Histories {
         return result.succeeded() ? changed : counted(changed, result, startIsFatal);
     }
 
-    /** That of a resource of which nothing is known yet. */
+    /** Returns an empty history entry for the request's resource. */
     static Element fresh(OperationOrder order) {
         Element entry = element("lrm_resource", "id", order.resource());
         entry = entry.with("class", order.agent().standard());
@@ -66,7 +62,8 @@ final class Histories {
                 result.succeeded()
                         ? entry
                         : withEntry(entry, operation(name + "_last_failure_0", result));
-        // the last of those that do not recur is kept twice: as such, and as a failure
+        // A failed one-time operation is recorded twice: as the last operation and as the last
+        // failure.
         return order.intervalMs() > 0
                 ? failed
                 : withEntry(failed, operation(name + "_last_0", result));
@@ -128,7 +125,7 @@ final class Histories {
         return operation;
     }
 
-    /** The step that an entry belongs to, in Pacemaker's form. */
+    /** Returns the transition key of a request, in Pacemaker's format. */
     static String transition(OperationOrder order) {
         return "%d:%d:%d:00000000-0000-0000-0000-%012d"
                 .formatted(order.step(), order.transition(), order.expectedRc(), order.term());
@@ -182,13 +179,13 @@ final class Histories {
                                         .toList()));
     }
 
-    /** The same with nothing known of a resource. */
+    /** Returns the node state without the history of the matching resources. */
     static Element forgotten(Element state, Predicate<String> resource) {
         return NodeStates.withHistories(
                 state, list -> list.withoutChildren(entry -> resource.test(entry.id())));
     }
 
-    /** Whether something of a resource failed here. */
+    /** Returns whether the resource has a recorded failure on this node. */
     static boolean hasFailure(Element state, String resource) {
         return Cibs.transients(state).keySet().stream()
                         .anyMatch(name -> name.startsWith("fail-count-" + resource + '#'))
@@ -198,7 +195,7 @@ final class Histories {
                         .anyMatch(entry -> entry.id().endsWith("_last_failure_0"));
     }
 
-    /** The same without counts of failures. */
+    /** Returns the node state without the fail counts of the matching resources. */
     static Element withoutFailures(
             Element state, Predicate<String> resource, @Nullable String operation) {
         Element changed = state;

@@ -2,69 +2,65 @@ package io.aplomb.cluster.controller;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happens to a node's controller. */
+/** An input to a node's controller. */
 public sealed interface Input {
 
-    /**
-     * A committed command was applied here; in the order of the log.
-     *
-     * @param givenMs when it was given, in milliseconds since 1970; 0 where that is not known
-     */
+    /** A committed command was applied locally. These inputs arrive in log order. @param givenMs when it was submitted, in milliseconds since the epoch; 0 if unknown */
     record Applied(Command command, Reply reply, ClusterState state, long givenMs)
             implements Input {}
 
-    /** The state came as a whole: at the start, or from a snapshot of the leader. */
+    /** The whole state was loaded, at startup or from the leader's snapshot. */
     record Restored(ClusterState state) implements Input {}
 
-    /** This node leads, and has applied all that was committed before its term. */
+    /** This node is the leader and has applied all commands committed before its term. */
     record Leads(long term) implements Input {}
 
-    /** Another node leads, or none that is known. */
+    /** This node is a follower; the leader is null if unknown. */
     record Follows(@Nullable String leader, long term) implements Input {}
 
-    /** A submitted command was not committed, or it is not known whether it was. */
+    /** A submitted command was not committed, or its outcome is unknown. */
     record NotCommitted(Command command, String why) implements Input {}
 
-    /** Another node is reachable. */
+    /** Another node became reachable. */
     record PeerUp(String node) implements Input {}
 
-    /** Another node is not reachable any more. */
+    /** Another node became unreachable. */
     record PeerDown(String node, Loss cause) implements Input {}
 
-    /** A message of another node. */
+    /** A message arrived from another node. */
     record Received(String from, Message message) implements Input {}
 
-    /** An operation here has a result. */
+    /** A local operation produced a result. */
     record Finished(OperationResult result) implements Input {}
 
-    /** All that ran here is stopped, as was asked for. */
+    /** All local resources have stopped, as requested. */
     record AllStopped() implements Input {}
 
-    /** Fencing came to an end. */
+    /** A fencing attempt finished. */
     record FencingFinished(FencingRecord fencing) implements Input {}
 
-    /** A person says that a node is down for certain. */
+    /** An operator confirmed that a node is down. */
     record Confirmed(String node) implements Input {}
 
-    /** This node has a lease now. */
+    /** This node acquired a lease. */
     record LeaseHeld() implements Input {}
 
-    /** This node had a lease, and has none any more. */
+    /** This node's lease expired. */
     record LeaseLapsed() implements Input {}
 
-    /** The administrator wants this node to leave in order. */
+    /** The operator requested a clean shutdown of this node. */
     record LeaveRequested() implements Input {}
 
-    /** Time passes. */
+    /** A timer tick. */
     record Tick() implements Input {}
 
-    /** How a node was lost. */
+    /** The way in which a node was lost. */
     enum Loss {
-        /** Its process is dead: the machine itself says so. */
+        /** The node's machine reported that the process died. */
         PROCESS_DEATH,
-        /** It said nothing for too long: dead, hanging or cut off. */
+        /** The node's heartbeats timed out: it is dead, hung or partitioned. */
         SILENCE,
-        /** It said that it goes. */
+        /** The node announced its shutdown. */
         GOODBYE
     }
 }

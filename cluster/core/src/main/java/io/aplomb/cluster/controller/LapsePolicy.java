@@ -1,13 +1,13 @@
 package io.aplomb.cluster.controller;
 
-/** What a node does whose lease lapses. */
+/** Action of a node whose lease expires. */
 public enum LapsePolicy {
-    /** It stops all resources. */
+    /** Stops all resources. */
     STOP,
-    /** It leaves all as it is: nobody takes over without having fenced it. */
+    /** Leaves resources running. No other node takes over without fencing this one first. */
     FREEZE,
-    /** It demotes what is promoted, and stops the rest. */
+    /** Demotes promoted resources and stops the rest. */
     DEMOTE,
-    /** It ends itself, with the machine. */
+    /** Fences its own machine. */
     SUICIDE
 }

@@ -3,24 +3,15 @@ package io.aplomb.cluster.controller;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a beat between two nodes says of leases.
- *
- * @param sentNs when it is sent, by the sender's monotonic clock, in nanoseconds
- * @param session for which the sender asks the receiver's voice; 0 for none
- * @param grantNs the {@code sentNs} of the receiver's beat that is answered; 0 where no voice is
- *     given
- * @param grantMs how long the voice counts from then, in milliseconds
- * @param grantSession for which of the receiver's sessions it is
- */
+/** The lease fields of a heartbeat. @param sentNs the send time on the sender's monotonic clock @param session the session for which the sender requests a grant; 0 for none @param grantNs the {@code sentNs} of the receiver's heartbeat that this grant answers; 0 if there is no grant @param grantMs how long the grant is valid, counted from {@code grantNs} @param grantSession the receiver's session that the grant is for */
 public record LeaseBeat(long sentNs, long session, long grantNs, int grantMs, long grantSession) {
 
-    /** How long it is in octets. */
+    /** The encoded length in bytes. */
     public static final int LENGTH = 1 + 8 * 4 + 4;
 
     private static final byte FORMAT = 1;
 
-    /** Its octets. */
+    /** Encodes this heartbeat. */
     public byte[] encode() {
         return ByteBuffer.allocate(LENGTH)
                 .put(FORMAT)
@@ -32,7 +23,7 @@ public record LeaseBeat(long sentNs, long session, long grantNs, int grantMs, lo
                 .array();
     }
 
-    /** That of octets, or null where they are none. */
+    /** Decodes a heartbeat, or returns null if the bytes are malformed. */
     public static @Nullable LeaseBeat decode(byte[] octets) {
         if (octets.length != LENGTH || octets[0] != FORMAT) {
             return null;

@@ -2,23 +2,17 @@ package io.aplomb.cluster.controller;
 
 import io.aplomb.cluster.model.SafetySettings;
 
-/**
- * How long leases last.
- *
- * @param leaseMs how long a voter's voice counts, from when it was asked for, in milliseconds
- * @param marginMs what is waited beyond the end of a lease before something is started elsewhere:
- *     for the time that stopping takes, and for clocks that do not run alike, in milliseconds
- */
+/** Lease timing. @param leaseMs how long a voter's grant is valid, counted from the request @param marginMs extra wait after a lease expires before resources start elsewhere, to allow for stopping and for clock drift */
 public record LeaseSettings(int leaseMs, int marginMs) {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** Takeover well under half a second; see docs/safety.md for what follows from each. */
+    /** Defaults that give a takeover well under half a second; see docs/safety.md for their effects. */
     public static final LeaseSettings DEFAULT = new LeaseSettings(300, 50);
 
-    /** The longest that there may be. */
+    /** The maximum lease time. */
     public static final int LONGEST_MS = SafetySettings.LONGEST_LEASE_MS;
 
-    /** As the properties of the cluster say. */
+    /** Reads the settings from the cluster properties. */
     public static LeaseSettings of(ClusterState state) {
         SafetySettings settings = SafetySettings.of(state.cib()).settings();
         return new LeaseSettings(settings.leaseMs(), settings.marginMs());

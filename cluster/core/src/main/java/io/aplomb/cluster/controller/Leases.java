@@ -7,36 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Who may run resources until when, so that a resource is never in two places.
- *
- * <p><b>Leases.</b> Each beat of a node asks for the receiver's voice; a voter's next beat back
- * gives it, for the node's session, for a time that counts from when it was asked for. A node's
- * lease lasts as long as it has the voices of a majority of voters. Without one it stops what it
- * runs. The leader has no part in this, so that its death ends nobody's lease.
- *
- * <p><b>Taking over.</b> That a session is barred is committed first. A voter that applies it gives
- * no voice to the session any more, and tells how long the last one it gave still counts. Any two
- * majorities share a voter: when a majority has told, the lease is over after the longest of what
- * they told ({@link Bars}).
- *
- * <p>A voter that has just started does not know to whom it gave its voice before: until then it
- * may have been to anybody. It gives none before it has a session itself, for then it knows all
- * bars that it ever told of.
- *
- * <p><b>Leases that get longer or shorter.</b> How long a voice counts is the voter's own matter:
- * it goes with the voice ({@link LeaseBeat#grantMs}), so that nodes which know of a new time
- * earlier or later than others need not agree. Who asked counts it from its own question; the voter
- * remembers for each node when the latest of the voices it gave ends, whatever time held when it
- * gave them. So a time that got shorter does not make it forget a longer voice that is still out,
- * and one that got longer is told from the first voice on. What a voter's former process may have
- * given is known to whoever starts the next one, who keeps the longest of its times on the disk
- * <em>before</em> a voice of that length is given. Both ends are right at every moment, and no two
- * nodes change anything at the same one.
- *
- * <p>See docs/safety.md. Time comes as nanoseconds of one monotonic clock. Not for several threads
- * at once.
- */
+/** Lease protocol that determines until when a node may run resources, so that a resource never runs in two places. <p><b>Leases.</b> Every heartbeat requests a lease grant. A voter returns the grant in its next heartbeat. The grant is bound to the requester's session and expires {@code leaseMs} after the request was sent. A node holds its lease while it has unexpired grants from a majority of voters, and otherwise stops its resources. The leader has no role in this, so its death ends no lease. <p><b>Takeover.</b> The revocation of a session is committed first. A voter that applies it stops granting to the session and reports how long its last grant remains valid. Any two majorities share a voter, so once a majority has reported, the lease expires no later than the longest reported time ({@link Bars}). <p>A voter that has just started does not know which grants its previous process issued, so it assumes that every node has one. It issues none until it has a session itself, because only then has it applied every revocation that it ever acknowledged. <p><b>Changing the lease time.</b> Each grant carries its own duration ({@link LeaseBeat#grantMs}), so nodes need not learn of a new lease time simultaneously. The requester counts from its own request. The voter remembers, for each node, the latest expiry of all grants it issued, whatever the lease time was. A shorter time therefore never hides an outstanding longer grant, and a longer time is reported from its first grant on. To cover the grants of a previous process, the caller stores the longest lease time on disk <em>before</em> issuing a grant of that length. Both sides are thus correct at all times without a coordinated switch. <p>See docs/safety.md. Times are nanoseconds of one monotonic clock. Not thread-safe. */
 public final class Leases {
     private static final long MILLISECOND_NS = 1_000_000;
 
@@ -45,42 +16,28 @@ public final class Leases {
     private long leaseNs;
     private Set<String> voters = Set.of();
 
-    /** Sessions that are there and not barred. */
+    /** The active, unrevoked sessions. */
     private Map<String, Long> sessions = Map.of();
 
     private final Map<String, Heard> heard = new HashMap<>();
 
-    /**
-     * Until when the latest ending voice that this node gave to each counts at the latest: from
-     * when the beat came that asked for it. What is given again and again to a node that has fallen
-     * silent gives it no time.
-     */
+    /** For each node, an upper bound on the expiry of this node's grants, counted from the arrival of the request. Repeating a grant to a node that has stopped sending does not extend it. */
     private final Map<String, Long> gave = new HashMap<>();
 
-    /** Until when each voter's voice counts, for the present session of this node. */
+    /** The expiry of each voter's grant for this node's current session. */
     private final Map<String, Long> voices = new HashMap<>();
 
-    /** The last beat of a peer, and when it came. */
+    /** The last heartbeat of a peer, and its arrival time. */
     private record Heard(LeaseBeat beat, long atNs) {}
 
-    /**
-     * @param leaseMs how long voices of this node count, until {@link #update} says otherwise
-     * @param formerMs the longest that voices of this node's former process may have counted
-     * @param nowNs the start of the process
-     */
+    /** Creates the lease state of a new process. @param leaseMs the duration of this node's grants until {@link #update} changes it @param formerMs the longest grant that this node's previous process may have issued @param nowNs the start time of the process */
     public Leases(String self, int leaseMs, int formerMs, long nowNs) {
         this.self = self;
         this.leaseNs = leaseMs * MILLISECOND_NS;
         this.formerNs = nowNs + formerMs * MILLISECOND_NS;
     }
 
-    /**
-     * What the cluster knows has changed.
-     *
-     * @param joined whether this process has, or had, a session of its own
-     * @param open sessions that are there and not barred
-     * @param leaseMs how long voices count that this node gives from now on, in milliseconds
-     */
+    /** Applies a change of the replicated state. @param joined whether this process has or had a session @param open the active, unrevoked sessions @param leaseMs the duration of this node's future grants */
     public void update(Set<String> newVoters, boolean joined, Map<String, Long> open, int leaseMs) {
         leaseNs = leaseMs * MILLISECOND_NS;
         Map<String, Long> known = joined ? Map.copyOf(open) : Map.of();
@@ -92,7 +49,7 @@ public final class Leases {
         sessions = known;
     }
 
-    /** What the next beat to a peer says. */
+    /** Returns the lease fields of the next heartbeat to a peer, and records any grant in it. */
     public LeaseBeat beat(String peer, long nowNs) {
         long mine = sessions.getOrDefault(self, 0L);
         Heard asked = heard.get(peer);
@@ -108,7 +65,7 @@ public final class Leases {
         return new LeaseBeat(nowNs, mine, asked.beat().sentNs(), leaseMs, session);
     }
 
-    /** A peer's beat has come, at this moment or before. */
+    /** Processes a peer's heartbeat that arrived at or before {@code nowNs}. */
     public void received(String peer, LeaseBeat beat, long nowNs) {
         heard.put(peer, new Heard(beat, nowNs));
         Long mine = sessions.get(self);
@@ -118,7 +75,7 @@ public final class Leases {
         }
     }
 
-    /** Until when this node may run resources; the past where it may not. */
+    /** Returns the expiry of this node's lease; a past time if it holds none. */
     public long leaseUntilNs(long nowNs) {
         if (!sessions.containsKey(self)) {
             return nowNs - 1;
@@ -141,10 +98,7 @@ public final class Leases {
         return ends.get(majority - 1);
     }
 
-    /**
-     * How long this node's voice for another still counts, after {@link #update} barred it, in ms;
-     * negative for as long as it has not counted any more.
-     */
+    /** Returns how long this node's last grant to another remains valid after {@link #update} revoked its session, in milliseconds. A negative value is the time since the grant expired. */
     public long remainingMs(String node, long nowNs) {
         long until = Math.max(formerNs, gave.getOrDefault(node, formerNs));
         return Math.ceilDiv(until - nowNs, MILLISECOND_NS);

@@ -2,18 +2,7 @@ package io.aplomb.cluster.controller;
 
 import java.util.List;
 
-/**
- * One machine of the cluster.
- *
- * @param number as {@code nodeid} of Corosync: from 1, never given twice in one cluster
- * @param identity made anew whenever a machine joins: a wiped one that comes back is another. That
- *     of its certificate, then, where its data were begun when the cluster was there already, a
- *     slash and the generation they were begun with: the store must not take it for what it was
- *     before
- * @param addresses one for each network between the machines, the first is used for the store too
- * @param linkPort of the beats and messages
- * @param storePort of the replicated store
- */
+/** A member node of the cluster. Immutable. @param number like Corosync's {@code nodeid}: from 1, never reused within a cluster @param identity the certificate id, new at each join, so a wiped machine returns as a different member. If its data was created in an existing cluster, a slash and that generation follow, so that the store does not mistake it for its earlier self @param addresses one per cluster network; the first is also used for the store @param linkPort the port for heartbeats and messages @param storePort the port of the replicated store */
 public record Member(
         String name,
         int number,
@@ -23,43 +12,43 @@ public record Member(
         int linkPort,
         int storePort) {
 
-    /** What part a machine takes. */
+    /** The role of a member. */
     public enum Kind {
-        /** Decides and runs resources. */
+        /** Votes and runs resources. */
         VOTER,
         /** Runs resources only. */
         LISTENER,
-        /** Decides only. */
+        /** Votes only. */
         WITNESS
     }
 
-    /** Keeps a copy. */
+    /** Copies the addresses. */
     public Member {
         addresses = List.copyOf(addresses);
     }
 
-    /** Whether its voice counts for the quorum. */
+    /** Returns whether it counts towards the quorum. */
     public boolean votes() {
         return kind != Kind.LISTENER;
     }
 
-    /** Whether resources may be there. */
+    /** Returns whether it can host resources. */
     public boolean runsResources() {
         return kind != Kind.WITNESS;
     }
 
-    /** The identity of its certificate. */
+    /** Returns the certificate id part of the identity. */
     public String certificateId() {
         int slash = identity.indexOf('/');
         return slash < 0 ? identity : identity.substring(0, slash);
     }
 
-    /** Whether the cluster was there already when its data were begun. */
+    /** Returns whether its data was created when the cluster already existed. */
     public boolean joins() {
         return identity.indexOf('/') >= 0;
     }
 
-    /** The same with data begun anew, in this generation of the cluster. */
+    /** Returns a copy whose identity marks its data as created in the given generation. */
     public Member begunWith(long generation) {
         return new Member(
                 name,
@@ -71,7 +60,7 @@ public record Member(
                 storePort);
     }
 
-    /** The same in another part. */
+    /** Returns a copy with another role. */
     public Member as(Kind part) {
         return new Member(name, number, identity, part, addresses, linkPort, storePort);
     }

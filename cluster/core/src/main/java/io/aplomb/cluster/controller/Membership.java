@@ -6,62 +6,52 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Who belongs to the cluster.
- *
- * @param cluster its name
- * @param id made once, when the cluster was set up
- * @param generation how often the group of voters was made anew because a majority was gone for
- *     good, from 1
- */
+/** The members of a cluster. Immutable. @param cluster the cluster name @param id the cluster id, generated at setup @param generation starts at 1, and increases each time the voter group is recreated after permanently losing its majority */
 public record Membership(String cluster, String id, long generation, List<Member> members) {
-    /** As many as Corosync has. */
+    /** The same limit as Corosync's. */
     private static final int MAX_NETWORKS = 8;
 
-    /** Keeps a copy. */
+    /** Copies the list. */
     public Membership {
         members = List.copyOf(members);
     }
 
-    /** The member of this name. */
+    /** Returns the member with the given name. */
     public Optional<Member> find(String name) {
         return members.stream().filter(member -> member.name().equals(name)).findFirst();
     }
 
-    /** How many voices there are. */
+    /** Returns the number of voters. */
     public int voters() {
         return (int) members.stream().filter(Member::votes).count();
     }
 
-    /**
-     * Why no cluster can have these members; empty where one can. Addresses are numbers: a name may
-     * be another's, or nobody's, on another node or at another time.
-     */
+    /** Returns why this membership is invalid, or empty if it is valid. Addresses must be numeric, because a host name can resolve differently on another node or at another time. */
     public Optional<String> refusal() {
         Set<String> names = new HashSet<>();
         for (Member member : members) {
             List<String> addresses = member.addresses();
             if (!names.add(member.name())) {
-                return Optional.of("there are two nodes '%s'".formatted(member.name()));
+                return Optional.of("there are two nodes named '%s'".formatted(member.name()));
             }
             if (addresses.isEmpty() || addresses.size() > MAX_NETWORKS) {
                 return Optional.of(
-                        "%s has %d addresses: a node has 1 to %d"
+                        "%s has %d addresses: a node must have 1 to %d"
                                 .formatted(member.name(), addresses.size(), MAX_NETWORKS));
             }
             if (new HashSet<>(addresses).size() < addresses.size()) {
-                return Optional.of(member.name() + " has one address in two networks");
+                return Optional.of(member.name() + " has the same address in two networks");
             }
             for (String address : addresses) {
                 if (IpAddress.parse(address.replaceFirst("%.*", "")) == null) {
-                    return Optional.of("%s: '%s' is no address".formatted(member.name(), address));
+                    return Optional.of("%s: '%s' is not an IP address".formatted(member.name(), address));
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** The least number of voices that is a majority. */
+    /** Returns the smallest number of votes that forms a majority. */
     public int quorum() {
         return voters() / 2 + 1;
     }

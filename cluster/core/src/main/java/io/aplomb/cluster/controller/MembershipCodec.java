@@ -1,19 +1,15 @@
 package io.aplomb.cluster.controller;
 
-/** A membership as octets: what a node knows of its cluster before it has found it. Pure. */
+/** Binary codec for a membership, which a node needs before it can contact its cluster. Pure. */
 public final class MembershipCodec {
     private MembershipCodec() {}
 
-    /** Octets of a membership. */
+    /** Encodes a membership. */
     public static byte[] encode(Membership membership) {
         return ElementCodec.encode(Trees.ofMembership(membership));
     }
 
-    /**
-     * The membership of octets.
-     *
-     * @throws IllegalArgumentException when they are none
-     */
+    /** Decodes a membership. @throws IllegalArgumentException if the bytes are malformed */
     public static Membership decode(byte[] octets) {
         return Trees.membership(ElementCodec.decode(octets));
     }

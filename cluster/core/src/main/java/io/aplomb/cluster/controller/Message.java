@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes say to each other beside beats and the log. May get lost with a link. */
+/** A message between nodes, separate from heartbeats and the log. It can be lost when a link fails. */
 public sealed interface Message {
 
-    /** Kind, number, what was heard, flags. */
+    /** Encoded size of a {@link Generation}: type, number, acknowledged state and flags. */
     int GENERATION_BYTES = 1 + 8 + 8 + 1;
 
     /** Flags of a {@link Generation}. */
@@ -15,27 +15,13 @@ public sealed interface Message {
 
     int ASKS = 2;
 
-    /**
-     * A voter to its leader: a session gets no voice of it any more.
-     *
-     * @param bar which bar of the session is answered
-     * @param remainingMs how long the last voice it gave still counts, in milliseconds; negative
-     *     for as long as it has not counted any more
-     */
+    /** A voter's acknowledgement to the leader that it no longer grants leases to a session. @param bar which revocation of the session is acknowledged @param remainingMs how long its last grant remains valid; a negative value is the time since it expired */
     record Barred(String node, long session, int bar, long remainingMs) implements Message {}
 
-    /**
-     * To a node that is there: how often the group of voters was made anew, as far as the sender
-     * knows.
-     *
-     * @param number the generation ({@link Membership#generation})
-     * @param alone whether the sender is its only voter
-     * @param heard the {@link #standing} that the receiver told last; 0 for none
-     * @param asks whether the receiver has yet to say that it has heard this
-     */
+    /** The sender's generation, sent to each connected node. @param number the generation ({@link Membership#generation}) @param alone whether the sender is its only voter @param heard the last {@link #standing} received from the receiver; 0 for none @param asks whether the receiver has yet to acknowledge this message */
     record Generation(long number, boolean alone, long heard, boolean asks) implements Message {
 
-        /** Number and whether alone, in one. */
+        /** Returns {@code number} and {@code alone} packed into one value. */
         long standing() {
             return standing(number, alone);
         }
@@ -45,7 +31,7 @@ public sealed interface Message {
         }
     }
 
-    /** Its octets. */
+    /** Encodes this message. */
     default byte[] encode() {
         return switch (this) {
             case Barred barred -> {
@@ -68,7 +54,7 @@ public sealed interface Message {
         };
     }
 
-    /** That of octets, or null where they are none. */
+    /** Decodes a message, or returns null if the bytes are malformed. */
     static @Nullable Message decode(byte[] octets) {
         if (octets.length == GENERATION_BYTES && octets[0] == 2) {
             ByteBuffer in = ByteBuffer.wrap(octets, 1, octets.length - 1);

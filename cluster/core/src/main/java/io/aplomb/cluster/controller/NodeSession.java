@@ -1,15 +1,6 @@
 package io.aplomb.cluster.controller;
 
-/**
- * A node's time in the cluster, from when it came until it was gone.
- *
- * @param number counts how often the node came, from 1; leases and orders are for one session
- * @param incarnation made anew whenever the node's process starts
- * @param up whether it is there
- * @param barred voters give it no voice any more: it is believed lost
- * @param bars how often it was barred
- * @param lastResult the number of the newest result of it that is recorded
- */
+/** One period of a node's presence in the cluster, from joining to leaving. @param number counts the node's joins, from 1; leases and operation requests are bound to one session @param incarnation identifies the node's process; new at each start @param up whether the session is active @param barred whether voters refuse it lease grants because it is believed lost @param bars how many times it was revoked @param lastResult the sequence number of its last recorded result */
 public record NodeSession(
         long number, String incarnation, boolean up, boolean barred, int bars, long lastResult) {
     NodeSession gone() {

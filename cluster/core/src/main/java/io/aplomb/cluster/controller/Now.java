@@ -4,13 +4,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 
-/**
- * A moment by both clocks of a machine.
- *
- * @param monotonicNs for all that measures durations, in nanoseconds
- * @param wallMs for all that people read and rules compare, in milliseconds since 1970
- * @param zone in which the machine is
- */
+/** The current time on both clocks of a machine. @param monotonicNs for measuring durations @param wallMs for display and for rules, in milliseconds since the epoch @param zone the machine's time zone */
 public record Now(long monotonicNs, long wallMs, ZoneId zone) {
     OffsetDateTime time() {
         return OffsetDateTime.ofInstant(Instant.ofEpochMilli(wallMs), zone);

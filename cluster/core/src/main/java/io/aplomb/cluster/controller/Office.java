@@ -12,37 +12,31 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a leader does: it says which nodes are lost, has decided what is to be done, and has it
- * carried out. It knows nothing that the state does not say, except what is under way, so that
- * another can go on at any time. Not for several threads at once.
- */
+/** Leader-only logic: declares nodes lost, runs the scheduler and dispatches the resulting operations. Apart from in-flight commands, all its state is replicated, so a new leader can resume at any point. Not thread-safe. */
 final class Office {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** How long a command may be under way before it is given again. */
+    /** Time after which an in-flight command is resubmitted. */
     private static final long LOST_NS = 5_000 * MILLISECOND_NS;
 
-    /** A node of which nothing was heard since this one leads counts as silent after this. */
+    /** A node that has not been seen this long after the start of the term is considered lost. */
     private static final long FIRST_SIGHT_NS = 1_000 * MILLISECOND_NS;
 
-    /** How long nodes that start at the same time are waited for, where nobody would be fenced. */
+    /** How long to wait for nodes that start at the same time, if there are no fence devices. */
     private static final long START_GRACE_NS = 2_000 * MILLISECOND_NS;
 
-    /** Conditions that depend on time are looked at this often. */
+    /** Interval for re-evaluating time-based conditions. */
     private static final long RECHECK_NS = 15_000 * MILLISECOND_NS;
 
-    /**
-     * As many decisions in a row that come to nothing are normal; more, and each waits a second.
-     */
+    /** After this many consecutive transitions that do not reach a stable state, the scheduler runs at most once a second. */
     private static final int MANY_DECISIONS = 30;
 
     private static final long SLOW_NS = 1_000 * MILLISECOND_NS;
 
-    /** Beyond an operation's own time, its node has this long to say what came of it. */
+    /** Time that a node has to report a result, in addition to the operation's timeout. */
     private static final long ANSWER_MS = 60_000;
 
-    /** As many operations are under way at once unless {@code batch-limit} says otherwise. */
+    /** Maximum number of concurrent operations; {@code batch-limit} can lower it. */
     private static final int BATCH = 100;
 
     private final String self;
@@ -50,19 +44,16 @@ final class Office {
     private final Bars bars = new Bars();
     private final FencingDesk fencing;
 
-    /** Commands under way, and since when. */
+    /** The in-flight commands and their submission times. */
     private final Map<Command, Long> underWay = new HashMap<>();
 
-    /**
-     * Since when this node, as the leader, waits for the answer to an order. Who gave it may have
-     * had another wall clock.
-     */
+    /** When this leader started waiting for each request's result. The request's own timestamp may come from another node's wall clock. */
     private final Map<OperationOrder.Id, Long> awaitedNs = new HashMap<>();
 
-    /** Nodes that a person says are off, and that are not waited for. */
+    /** Nodes that an operator confirmed as down, which are not waited for. */
     private final Set<String> confirmedOff = new HashSet<>();
 
-    /** Nodes that devices are fencing, and the sessions that they had then. */
+    /** Nodes that a device is fencing, with their session numbers when fencing started. */
     private final Map<String, Long> fencedSessions = new HashMap<>();
 
     private long term = -1;
@@ -81,7 +72,7 @@ final class Office {
         this.fencing = new FencingDesk(self);
     }
 
-    /** The term of the election that this node won; negative when it does not lead. */
+    /** Returns the term that this node won, or a negative value if it is not the leader. */
     long electedTerm() {
         return elected ? term : -1;
     }
@@ -90,7 +81,7 @@ final class Office {
         return taken;
     }
 
-    /** Whether something is due soon. */
+    /** Returns whether work is due soon. */
     boolean isBusy() {
         return elected && (!taken || dirty || transition != null || !underWay.isEmpty());
     }
@@ -128,7 +119,7 @@ final class Office {
     }
 
     void notCommitted(Command command, Now now) {
-        // given again soon, should it still be wanted
+        // Resubmit soon, if the command is still needed.
         underWay.computeIfPresent(
                 command, (_, _) -> now.monotonicNs() - LOST_NS + 100 * MILLISECOND_NS);
     }
@@ -140,7 +131,7 @@ final class Office {
         }
     }
 
-    /** A command is committed: what it means for what is under way. */
+    /** Updates the in-flight commands and the current transition after a command is committed. */
     void applied(Command command, Reply reply, ClusterState state, Now now, List<Effect> effects) {
         underWay.remove(command);
         if (!elected) {
@@ -194,7 +185,7 @@ final class Office {
                             .filter(order -> isOurs(order.order()))
                             .forEach(order -> current().committed(order.order().step()));
             case Command.PutDocument _, Command.BarSession _, Command.AlertsTold _ -> {
-                // what these mean is known already, or is no matter of places
+                // These are already handled, or do not affect placement.
             }
             case Command.ReplaceConfiguration _,
                     Command.ChangeMembership _,
@@ -208,7 +199,7 @@ final class Office {
         }
     }
 
-    /** What a step had submitted was refused: the step has failed, whatever the reason. */
+    /** Fails the step that submitted a refused command, whatever the reason. */
     private void refused(Command command) {
         switch (command) {
             case Command.GiveOrders give ->
@@ -224,11 +215,11 @@ final class Office {
             case Command.ClearFailures clear -> failed(Step.What.CLEAR_FAILURES, clear.node());
             case Command.ForgetResource forget -> failed(Step.What.FORGET, forget.node());
             case Command.BarSession _ -> {
-                // it is over already, and that is known
+                // The session has already ended, which is handled elsewhere.
                 return;
             }
             default -> {
-                // no step waits for it
+                // No step waits for this command.
             }
         }
         changed();
@@ -247,7 +238,7 @@ final class Office {
         return now == null ? new Transition(-1, List.of()) : now;
     }
 
-    /** What was decided may be wrong now. */
+    /** Aborts the current transition and schedules a new decision. */
     private void changed() {
         dirty = true;
         current().abort();
@@ -256,7 +247,8 @@ final class Office {
     private void result(OperationResult result) {
         OperationOrder order = result.order();
         if (result.status() == OperationResult.Status.CANCELLED) {
-            // wanted by whoever cancelled it; one that nobody waits for any more tells nothing
+            // A cancellation is intentional, so it matters only if a step is waiting for the
+            // result.
             if (isOurs(order)) {
                 current().failed(order.step());
             }
@@ -265,7 +257,7 @@ final class Office {
         } else if (!result.succeeded()) {
             unexpected(order);
         } else if (!current().done(order.step())) {
-            // something that recurs changed to the good
+            // A recurring operation returned to its expected result.
             changed();
         }
     }
@@ -311,7 +303,7 @@ final class Office {
         }
     }
 
-    /** What is due. */
+    /** Runs one duty cycle. */
     void work(
             ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
         if (!elected) {
@@ -348,7 +340,7 @@ final class Office {
             if (lost != session.barred()) {
                 submit(new Command.BarSession(node, session.number(), lost), now, effects);
             } else if (lost && isOver(bars.overNs(node, session, voters), state, now)) {
-                String cause = condemned ? "it is to be fenced" : words(peer);
+                String cause = condemned ? "it is scheduled for fencing" : words(peer);
                 submit(
                         new Command.NodeDown(node, session.number(), false, cause, now.wallMs()),
                         now,
@@ -369,12 +361,12 @@ final class Office {
     private static String words(Controller.@Nullable Peer peer) {
         Input.Loss cause = peer == null ? null : peer.cause();
         if (cause == null) {
-            return "nothing was heard of it";
+            return "no heartbeat was received from it";
         }
         return switch (cause) {
             case PROCESS_DEATH -> "its process is dead";
-            case SILENCE -> "it is silent";
-            case GOODBYE -> "it said goodbye";
+            case SILENCE -> "it is not responding";
+            case GOODBYE -> "it announced its shutdown";
         };
     }
 
@@ -395,7 +387,7 @@ final class Office {
     private void advance(
             ClusterState state, Map<String, Controller.Peer> peers, Now now, List<Effect> effects) {
         if (transition != null) {
-            // a session that ended takes its orders with it
+            // The end of a session discards its pending requests.
             transition.lost(
                     step ->
                             state.pending().stream()
@@ -406,8 +398,8 @@ final class Office {
                                                                     == step.id()));
         }
         if (transition != null && transition.isOver()) {
-            // what was decided is done: that there is nothing left is looked at once more; what is
-            // blocked stays so until something changes
+            // Run the scheduler once more to verify that nothing is left. A transition that could
+            // not start stays blocked until something changes.
             dirty = dirty || transition.wasBegun();
             transition = null;
         }
@@ -432,14 +424,14 @@ final class Office {
                         .noneMatch(member -> mayBeStarting(member.name(), state, peers));
     }
 
-    /** One that was heard of and fell silent is lost, and does not start. */
+    /** Returns whether a node may still be starting. A node that was seen and then lost is not. */
     private boolean mayBeStarting(
             String node, ClusterState state, Map<String, Controller.Peer> peers) {
         Controller.Peer peer = peers.get(node);
         return !state.isUp(node) && !confirmedOff.contains(node) && (peer == null || peer.up());
     }
 
-    /** How long nodes are waited for that start at the same time as this one. */
+    /** Returns how long to wait for nodes that start at the same time as this one, in nanoseconds. */
     private static long grace(ClusterState state) {
         String wanted = state.property("dc-deadtime");
         if (wanted != null) {
@@ -455,8 +447,8 @@ final class Office {
         try {
             decision = Scheduler.decide(state.cib(), now.time());
         } catch (RuntimeException | StackOverflowError defect) {
-            // the next leader would come to the same: better that all goes on as it is
-            String what = "nothing is started or moved until the configuration is another: ";
+            // Another leader would fail in the same way, so leave the resources as they are.
+            String what = "nothing is started or moved until the configuration changes: ";
             report(ClusterEvent.Kind.DEGRADED, what + defect, now, effects);
             return;
         }
@@ -487,7 +479,7 @@ final class Office {
                 continue;
             }
             switch (step.what()) {
-                case MOMENT -> throw new IllegalStateException("a moment is given to nobody");
+                case MOMENT -> throw new IllegalStateException("a pseudo-action cannot be dispatched");
                 case OPERATION -> {
                     NodeSession session = state.session(node);
                     if (session == null || !session.up()) {
@@ -515,7 +507,7 @@ final class Office {
                                         node,
                                         session.number(),
                                         true,
-                                        "it left in order",
+                                        "it shut down cleanly",
                                         now.wallMs()),
                                 now,
                                 effects);
@@ -569,10 +561,7 @@ final class Office {
         return wanted > 0 ? (int) Math.min(wanted, BATCH) : BATCH;
     }
 
-    /**
-     * What was lost on its way. A step waits for its command, which is given again; anything else
-     * is forgotten, and given anew by who still wants it.
-     */
+    /** Handles commands that have been in flight too long. Those that a step waits for are resubmitted; the others are dropped, and are submitted again if still needed. */
     private void findLost(Now now, List<Effect> effects) {
         var all = underWay.entrySet().iterator();
         while (all.hasNext()) {
@@ -604,7 +593,7 @@ final class Office {
         }
     }
 
-    /** Whether both say the same; the moment at which it was said is no matter. */
+    /** Returns whether two commands are equal, ignoring their timestamps. */
     private static boolean isSame(Command one, Command other) {
         return switch (one) {
             case Command.NodeDown down ->
@@ -619,7 +608,7 @@ final class Office {
         };
     }
 
-    /** The resources section, in which fence devices are found. */
+    /** Returns the resources section, which contains the fence devices. */
     static Element resources(ClusterState state) {
         return state.configuration().childOrEmpty("resources");
     }

@@ -4,21 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * What a node is told to do with one resource.
- *
- * @param term of the leader that gave it; a node refuses those of an older one
- * @param transition which of the leader's transitions it belongs to
- * @param step its number in the graph of that
- * @param resource the name by which histories know the resource
- * @param operation as agents know it: start, stop, monitor, promote, ...
- * @param intervalMs 0 for once
- * @param timeoutMs for one run of it, in milliseconds
- * @param startDelayMs how long to wait before the first run, in milliseconds
- * @param parameters of the agent, and those that begin with {@code CRM_meta_}
- * @param expectedRc the exit code that is a success
- * @param digest of the parameters, kept in the history to notice their change
- */
+/** A request that a node execute one resource operation. Immutable. @param term the term of the leader that issued it; requests from older terms are refused @param transition the number of the leader's transition @param step its id in the transition graph @param resource the resource's name in the operation history @param operation the agent action: start, stop, monitor, promote, ... @param intervalMs the recurrence interval; 0 for a one-time operation @param timeoutMs the timeout of one run @param startDelayMs the delay before the first run @param parameters the agent parameters, including the {@code CRM_meta_} ones @param expectedRc the exit code that means success @param digest the parameter digest, stored in the history to detect changes */
 public record OperationOrder(
         long term,
         long transition,
@@ -33,25 +19,25 @@ public record OperationOrder(
         int expectedRc,
         String digest) {
 
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the parameters. */
     public OperationOrder {
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     }
 
-    /** By what an order is told from all others that were ever given. */
+    /** The unique identity of a request. */
     public record Id(long term, long transition, int step) {}
 
-    /** Its place among all orders. */
+    /** Returns the unique identity of this request. */
     public Id id() {
         return new Id(term, transition, step);
     }
 
-    /** {@code vip_monitor_10000}: what it is called in histories. */
+    /** Returns the operation key used in the history, such as {@code vip_monitor_10000}. */
     public String key() {
         return resource + '_' + operation + '_' + intervalMs;
     }
 
-    /** Whether it asks, before anything was started, whether the resource is there. */
+    /** Returns whether this is a probe: a one-time monitor that detects the resource's initial state. */
     public boolean isProbe() {
         return operation.equals("monitor") && intervalMs == 0;
     }

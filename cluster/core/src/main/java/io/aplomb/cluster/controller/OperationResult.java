@@ -1,16 +1,6 @@
 package io.aplomb.cluster.controller;
 
-/**
- * What came of an order.
- *
- * @param callId counts the operations of a node since its start, from 1
- * @param rc the exit code in the sense of OCF; 0 is success
- * @param exitReason what the agent said about it; empty where it said nothing
- * @param queuedMs how long it waited for others of its resource
- * @param executedMs how long it ran
- * @param ranAtS when it ran, in seconds since 1970
- * @param changedAtS since when it comes to this, in seconds since 1970
- */
+/** The result of an operation request. @param callId counts the node's operations since it started, from 1 @param rc the OCF exit code; 0 is success @param exitReason the agent's exit reason; may be empty @param queuedMs how long it waited for other operations of its resource @param executedMs the execution time @param ranAtS when it ran, in seconds since the epoch @param changedAtS when the result last changed, in seconds since the epoch */
 public record OperationResult(
         OperationOrder order,
         long callId,
@@ -22,7 +12,7 @@ public record OperationResult(
         long ranAtS,
         long changedAtS) {
 
-    /** How it ended, with Pacemaker's numbers ({@code op-status}). */
+    /** The execution status, with Pacemaker's {@code op-status} codes. */
     public enum Status {
         DONE(0),
         CANCELLED(1),
@@ -41,12 +31,12 @@ public record OperationResult(
             this.code = code;
         }
 
-        /** As histories have it. */
+        /** Returns the code stored in the history. */
         public int code() {
             return code;
         }
 
-        /** That of a number; {@link #ERROR} where there is none. */
+        /** Returns the status for a code, or {@link #ERROR} if the code is unknown. */
         public static Status of(int code) {
             for (Status status : values()) {
                 if (status.code == code) {
@@ -57,7 +47,7 @@ public record OperationResult(
         }
     }
 
-    /** Whether it came to what was expected. */
+    /** Returns whether the operation had the expected result. */
     public boolean succeeded() {
         return status == Status.DONE && rc == order.expectedRc();
     }

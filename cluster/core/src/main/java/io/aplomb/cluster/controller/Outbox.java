@@ -6,12 +6,9 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Results of this node that are not recorded yet, in their order; one command with the oldest of
- * them is under way at a time. Not for several threads at once.
- */
+/** Queue of this node's operation results that are not yet committed. At most one command, with the oldest results, is in flight. Not thread-safe. */
 final class Outbox {
-    /** So that a command stays small. */
+    /** Keeps commands small. */
     private static final int MAX_IN_COMMAND = 50;
 
     private final Deque<OperationResult> waiting = new ArrayDeque<>();
@@ -26,7 +23,7 @@ final class Outbox {
         waiting.add(result);
     }
 
-    /** The next command, or null where there is nothing to say or one is under way. */
+    /** Returns the next command, or null if the queue is empty or a command is in flight. */
     @Nullable Command next(String node, NodeSession session, long wallMs) {
         if (underWay || waiting.isEmpty()) {
             return null;
@@ -43,7 +40,7 @@ final class Outbox {
                 node, session.number(), session.lastResult() + 1, oldest, wallMs);
     }
 
-    /** As many are recorded. */
+    /** Removes the given number of committed results. */
     void recorded(long count) {
         underWay = false;
         for (long i = 0; i < count && !waiting.isEmpty(); i++) {
@@ -51,7 +48,7 @@ final class Outbox {
         }
     }
 
-    /** The command under way came to nothing, as far as is known. */
+    /** Allows resubmission after the in-flight command has apparently failed. */
     void retry() {
         underWay = false;
     }

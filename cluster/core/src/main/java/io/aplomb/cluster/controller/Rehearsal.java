@@ -8,13 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 
-/**
- * A takeover in the head. The first time a Java program does something costs it tens of
- * milliseconds, for classes to load and code to compile; without this a node would lead and decide
- * for the first time when another has died, and clients would wait for that, too. A cluster of
- * three that exists nowhere: its leader dies with what it ran, the node here takes office and has
- * it started. Pure; touches nothing.
- */
+/** Warms up the failover path at startup by simulating leader loss in an in-memory three-node cluster. This keeps class loading and JIT compilation (tens of milliseconds) out of the first real failover. Has no side effects. */
 public final class Rehearsal {
     private static final long STEP_MS = 10;
     private static final long START_MS = 60_000;
@@ -36,7 +30,7 @@ public final class Rehearsal {
         controller = new Controller(HERE, "1", Map.of(), 0);
     }
 
-    /** Once, from the first beat to the last result; what the node here was told to run. */
+    /** Runs the simulation once and returns the operations that the local node executed. */
     public static List<OperationOrder> run() {
         Rehearsal rehearsal = new Rehearsal();
         rehearsal.assemble();
@@ -58,10 +52,10 @@ public final class Rehearsal {
                             1,
                             1));
         }
-        return new Membership("rehearsal", "rehearsal", 1, members);
+        return new Membership("warmup", "warmup", 1, members);
     }
 
-    /** The one that is going to die leads, and runs the resource. */
+    /** Builds a cluster in which the node that will fail is the leader and runs the resource. */
     private void assemble() {
         inputs.add(new Input.Restored(state));
         inputs.add(new Input.LeaseHeld());
@@ -111,7 +105,7 @@ public final class Rehearsal {
         settle();
     }
 
-    /** Until nothing happens but that time passes. */
+    /** Runs the controller until it is idle. */
     private void settle() {
         int quiet = 0;
         for (int step = 0; step < MOST_STEPS && quiet < LeaseSettings.DEFAULT.marginMs(); step++) {
@@ -136,12 +130,12 @@ public final class Rehearsal {
                 inputs.add(new Input.Received(OTHER, told));
             }
             default -> {
-                // of no matter here
+                // Irrelevant to the warm-up.
             }
         }
     }
 
-    /** As on the log: in octets, and applied. */
+    /** Encodes, decodes and applies a command, as the real log does. */
     private void commit(Command command) {
         Command read = CommandCodec.decode(CommandCodec.encode(command));
         StateMachine.Applied applied = StateMachine.apply(state, read);
@@ -154,7 +148,7 @@ public final class Rehearsal {
         }
     }
 
-    /** What the other nodes say of their orders. */
+    /** Simulates another node's result for a request. */
     private void answer(PendingOrder pending) {
         NodeSession session = state.session(pending.node());
         if (session != null) {

@@ -1,14 +1,10 @@
 package io.aplomb.cluster.controller;
 
-/** What came of a command. */
+/** The result of applying a command. */
 public sealed interface Reply {
-    /**
-     * It is done.
-     *
-     * @param version the configuration's, after it
-     */
+    /** The command was applied. @param version the configuration version afterwards */
     record Accepted(String version) implements Reply {}
 
-    /** It changed nothing. */
+    /** The command was refused and changed nothing. */
     record Refused(String why) implements Reply {}
 }

@@ -3,7 +3,7 @@ package io.aplomb.cluster.controller;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What results change. Pure. */
+/** Applies operation results to the cluster state. Pure. */
 final class Results {
     private Results() {}
 
@@ -11,7 +11,7 @@ final class Results {
         NodeSession session = state.session(record.node());
         if (session == null || !session.up() || session.number() != record.session()) {
             return StateMachine.refused(
-                    state, "session " + record.session() + " of '" + record.node() + "' is over");
+                    state, "session " + record.session() + " of '" + record.node() + "' has ended");
         }
         if (record.first() > session.lastResult() + 1) {
             return StateMachine.refused(
@@ -29,19 +29,19 @@ final class Results {
         return StateMachine.done(changed.withSession(record.node(), session.recorded(last)));
     }
 
-    /** One that nobody answered counts as timed out. */
+    /** Records a request without a result as timed out. */
     static StateMachine.Applied expire(ClusterState state, Command.ExpireOrder expire) {
         boolean waiting =
                 state.pending().stream()
                         .anyMatch(order -> order.isAnsweredBy(expire.node(), expire.order()));
         if (!waiting) {
-            return StateMachine.refused(state, "it is answered already");
+            return StateMachine.refused(state, "the operation already has a result");
         }
         return StateMachine.done(
                 recorded(state, expire.node(), unanswered(expire.order(), expire.atMs())));
     }
 
-    /** What an order comes to that nobody answers. */
+    /** Returns the timeout result for a request that the node did not answer. */
     static OperationResult unanswered(OperationOrder order, long atMs) {
         return new OperationResult(
                 order,

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The state as octets, for snapshots. Pure. */
+/** Binary codec for snapshots of the cluster state. Pure. */
 public final class StateCodec {
     private StateCodec() {}
 
-    /** Octets of a state. */
+    /** Encodes a state. */
     public static byte[] encode(ClusterState state) {
         List<Element> parts = new ArrayList<>();
         parts.add(element("information").withChild(state.cib()));
@@ -30,11 +30,7 @@ public final class StateCodec {
                         .withChildren(parts));
     }
 
-    /**
-     * The state of octets.
-     *
-     * @throws IllegalArgumentException when they are none
-     */
+    /** Decodes a state. @throws IllegalArgumentException if the bytes are malformed */
     public static ClusterState decode(byte[] octets) {
         Element tree = ElementCodec.decode(octets);
         Map<String, NodeSession> sessions = new LinkedHashMap<>();

@@ -9,25 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * How committed commands change the state: the same on every node, whatever its clock says. Pure.
- */
+/** The replicated state machine: applies committed commands deterministically, without reading a clock. Pure. */
 public final class StateMachine {
     private StateMachine() {}
 
-    /** The state after a command, and what is answered. */
+    /** The state after a command, and the reply to it. */
     public record Applied(ClusterState state, Reply reply) {}
 
-    /** Applies a command that does not say when it was given. */
+    /** Applies a command whose submission time is unknown. */
     public static Applied apply(ClusterState state, Command command) {
         return apply(state, command, 0);
     }
 
-    /**
-     * Applies a command.
-     *
-     * @param givenMs when it was given, in milliseconds since 1970; 0 where that is not known
-     */
+    /** Applies a command. @param givenMs the submission time, in milliseconds since the epoch; 0 if unknown */
     public static Applied apply(ClusterState known, Command command, long givenMs) {
         ClusterState state = founded(known, command);
         Applied applied = applied(state, command);
@@ -45,7 +39,7 @@ public final class StateMachine {
                 : new Applied(Alertable.noted(state, command, changed, givenMs), applied.reply());
     }
 
-    /** The same on every node, whichever members it has known before it came to this command. */
+    /** Initializes the state from the first leader's member list, so that it is the same on every node whatever membership the node started with. */
     private static ClusterState founded(ClusterState known, Command command) {
         Membership founders =
                 command instanceof Command.TakeOffice office ? office.founders() : null;
@@ -68,7 +62,7 @@ public final class StateMachine {
             case Command.ExpireOrder expire -> Results.expire(state, expire);
             case Command.SetAttribute set ->
                     state.session(set.node()) == null
-                            ? refused(state, "no node '" + set.node() + "' is there")
+                            ? refused(state, "node '" + set.node() + "' has not joined the cluster")
                             : done(
                                     state.withNode(
                                             set.node(),
@@ -109,7 +103,7 @@ public final class StateMachine {
         if (expected != null && !expected.equals(version)) {
             return refused(
                     state,
-                    "the configuration was changed meanwhile: it is %s, not %s"
+                    "the configuration was changed concurrently: its version is %s, not %s"
                             .formatted(version, expected));
         }
         List<String> unsound = SafetySettings.of(replace.configuration()).problems();
@@ -123,7 +117,7 @@ public final class StateMachine {
                                         child -> child.is("configuration"),
                                         replace.configuration(),
                                         _ -> replace.configuration()));
-        // another cluster's file, or a person's, does not say who looks after this one
+        // An imported or hand-written configuration lacks the properties that the leader sets.
         ClusterState changed = state.with(Cibs.lookedAfterHere(cib));
         List<ConfigurationVersion> history = new ArrayList<>(state.history());
         history.add(
@@ -145,8 +139,7 @@ public final class StateMachine {
         if (known != null && !known.equals(state.membership())) {
             return refused(
                     state,
-                    "somebody else has changed the members meanwhile; look at them and say it"
-                            + " again");
+                    "the membership was changed concurrently; review it and try again");
         }
         return change.membership()
                 .refusal()
@@ -183,7 +176,7 @@ public final class StateMachine {
 
     private static Applied office(ClusterState state, Command.TakeOffice office) {
         if (office.term() < state.term()) {
-            return refused(state, "term " + office.term() + " is over");
+            return refused(state, "term " + office.term() + " has ended");
         }
         String id = Cibs.nodeId(state.cib(), state.membership(), office.node());
         Element cib = state.cib().with("have-quorum", "1").with("dc-uuid", id);
@@ -240,7 +233,7 @@ public final class StateMachine {
     private static Applied bar(ClusterState state, Command.BarSession bar) {
         NodeSession session = state.session(bar.node());
         if (session == null || session.number() != bar.session() || !session.up()) {
-            return refused(state, "that session of '" + bar.node() + "' is over already");
+            return refused(state, "that session of '" + bar.node() + "' has already ended");
         }
         return done(state.withSession(bar.node(), session.barred(bar.barred())));
     }
@@ -248,7 +241,7 @@ public final class StateMachine {
     private static Applied nodeDown(ClusterState state, Command.NodeDown down) {
         NodeSession session = state.session(down.node());
         if (session == null || session.number() != down.session() || !session.up()) {
-            return refused(state, "that session of '" + down.node() + "' is over already");
+            return refused(state, "that session of '" + down.node() + "' has already ended");
         }
         ClusterState changed =
                 withoutOrders(state, down.node()).withSession(down.node(), session.gone());
@@ -271,12 +264,12 @@ public final class StateMachine {
             ClusterState state, String node, String name, String value) {
         return state.isUp(node)
                 ? done(state.withNode(node, known -> Cibs.withTransient(known, name, value)))
-                : refused(state, "'" + node + "' is not there");
+                : refused(state, "'" + node + "' is not online");
     }
 
     private static Applied orders(ClusterState state, Command.GiveOrders give) {
         if (give.term() != state.term()) {
-            return refused(state, "term " + give.term() + " is over");
+            return refused(state, "term " + give.term() + " has ended");
         }
         List<PendingOrder> pending = new ArrayList<>(state.pending());
         for (PendingOrder order : give.orders()) {
@@ -288,7 +281,7 @@ public final class StateMachine {
         return done(state.withPending(pending));
     }
 
-    /** What was done to a node says nothing of it when it has come again since. */
+    /** Records a fencing attempt, unless the node has rejoined since and the result is stale. */
     private static Applied recordFencing(ClusterState state, Command.RecordFencing record) {
         FencingRecord fencing = record.fencing();
         boolean byTime =
@@ -299,7 +292,7 @@ public final class StateMachine {
                         && record.session() < state.sessionNumber(fencing.target());
         boolean endsIt = fencing.succeeded() && !fencing.action().equals("on");
         return (byTime || (older && endsIt)) && state.isUp(fencing.target())
-                ? refused(state, "'" + fencing.target() + "' is there again")
+                ? refused(state, "'" + fencing.target() + "' has rejoined")
                 : done(fenced(state, fencing));
     }
 
@@ -357,7 +350,7 @@ public final class StateMachine {
         if (put.expectedVersion() >= 0 && put.expectedVersion() != version) {
             return refused(
                     state,
-                    "'%s' was changed meanwhile: it is version %d, not %d"
+                    "'%s' was changed concurrently: its version is %d, not %d"
                             .formatted(put.name(), version, put.expectedVersion()));
         }
         return done(

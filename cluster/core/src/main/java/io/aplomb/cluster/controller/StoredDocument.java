@@ -1,10 +1,5 @@
 package io.aplomb.cluster.controller;
 
-/**
- * A configuration of another part of the program, kept for the whole cluster.
- *
- * @param version from 1
- * @param atMs when it became so, in milliseconds since 1970
- */
+/** The configuration file of another component, replicated across the cluster. @param version starts at 1 @param atMs the time of the last change, in milliseconds since the epoch */
 public record StoredDocument(
         String name, long version, String content, String author, String comment, long atMs) {}

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** A decision that is being carried out. Not for several threads at once. */
+/** Execution state of the steps of one scheduler decision. Not thread-safe. */
 final class Transition {
     private enum Status {
         WAITING,
-        /** On its way into the log, or to whoever makes it. */
+        /** Submitted to the log, or handed to the component that performs it. */
         GIVEN,
-        /** An order that is in the log. */
+        /** An operation request that is committed to the log. */
         COMMITTED,
         DONE,
         FAILED
@@ -39,17 +39,12 @@ final class Transition {
         return number;
     }
 
-    /** Something happened that it was not made for: no more is begun than has to be. */
+    /** Aborts the transition after an unexpected event. Only steps of infinite priority still start. */
     void abort() {
         aborted = true;
     }
 
-    /**
-     * The steps that may be made now, moments passed over on the way; they count as given from now
-     * on.
-     *
-     * @param room how many of them at most
-     */
+    /** Returns the steps that can start now and marks them as dispatched. Pseudo-actions are completed on the way. @param room the maximum number of steps to return */
     List<Step> take(int room) {
         List<Step> taken = new ArrayList<>();
         boolean progress = true;
@@ -96,12 +91,12 @@ final class Transition {
         return now == Status.GIVEN || now == Status.COMMITTED;
     }
 
-    /** The order of a step is in the log. */
+    /** Records that a step's request is committed. */
     void committed(int step) {
         status.replace(step, Status.GIVEN, Status.COMMITTED);
     }
 
-    /** Orders that are in the log and no longer wait for an answer, but had none, are lost. */
+    /** Fails the committed steps whose request is no longer pending but produced no result. */
     void lost(Predicate<Step> answerable) {
         for (Step step : steps.values()) {
             if (status.get(step.id()) == Status.COMMITTED && !answerable.test(step)) {
@@ -110,22 +105,22 @@ final class Transition {
         }
     }
 
-    /** Whether nothing is under way and nothing more can begin. */
+    /** Returns whether no step is in flight and none can start. */
     boolean isOver() {
         return given() == 0 && steps.values().stream().noneMatch(this::isReady);
     }
 
-    /** Whether anything was begun, come to what it may. */
+    /** Returns whether any step was dispatched, whatever its result. */
     boolean wasBegun() {
         return begun;
     }
 
-    /** Whether all of it was done. */
+    /** Returns whether all steps succeeded. */
     boolean isComplete() {
         return status.values().stream().allMatch(each -> each == Status.DONE);
     }
 
-    /** The step is made; false where it was not under way. */
+    /** Completes a step. Returns false if it was not in flight. */
     boolean done(int step) {
         if (!isUnderWay(step)) {
             return false;
@@ -134,7 +129,7 @@ final class Transition {
         return true;
     }
 
-    /** The step failed, and with it the rest. */
+    /** Fails a step and aborts the transition. */
     void failed(int step) {
         if (isUnderWay(step)) {
             status.put(step, Status.FAILED);
@@ -142,7 +137,7 @@ final class Transition {
         aborted = true;
     }
 
-    /** The steps under way that match are made; false where there are none. */
+    /** Completes the matching in-flight steps. Returns false if there are none. */
     boolean done(Predicate<Step> wanted) {
         boolean any = false;
         for (Step step : steps.values()) {
@@ -154,7 +149,7 @@ final class Transition {
         return any;
     }
 
-    /** The steps under way that match have failed, and with them the rest. */
+    /** Fails the matching in-flight steps and aborts the transition if there are any. */
     void failed(Predicate<Step> wanted) {
         for (Step step : steps.values()) {
             if (isUnderWay(step.id()) && wanted.test(step)) {

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The small records of the cluster as trees, and back. Pure. */
+/** Converts the small records of the cluster state to and from element trees. Pure. */
 final class Trees {
     private Trees() {}
 

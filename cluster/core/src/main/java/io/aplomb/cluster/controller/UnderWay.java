@@ -6,24 +6,17 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Set;
 
-/**
- * The information base with the operations that are under way, as Pacemaker records them where
- * {@code record-pending} is not false. They are for people: nothing is decided on them, for the
- * orders themselves are in the state.
- *
- * <p>Source: Pacemaker Explained, "Resource operations", record-pending; entries of Pacemaker
- * 2.1.5.
- */
+/** Adds the pending operations to the CIB, as Pacemaker does unless {@code record-pending} is false. The entries are for display only; decisions use the pending requests in the cluster state. <p>Source: Pacemaker Explained, "Resource operations", record-pending; entries written by Pacemaker 2.1.5. */
 public final class UnderWay {
-    /** What Pacemaker writes for an exit code that is not known yet. */
+    /** Pacemaker's value for an exit code that is not yet known. */
     private static final String NO_RESULT = "193";
 
-    /** They say nothing about how a resource is. */
+    /** Operations that do not affect a resource's state. */
     private static final Set<String> UNRECORDED = Set.of("notify", "cancel", "delete", "meta-data");
 
     private UnderWay() {}
 
-    /** That of a state. */
+    /** Returns the state's CIB with its pending operations added. */
     public static Element shown(ClusterState state) {
         Element cib = state.cib();
         for (PendingOrder pending : state.pending()) {

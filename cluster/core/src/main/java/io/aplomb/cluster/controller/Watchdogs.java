@@ -4,19 +4,16 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
 import java.util.Optional;
 
-/**
- * What the cluster knows of the watchdogs of its machines. Each node says in an attribute whether
- * its guard feeds one; {@code have-watchdog} says whether all do. Pure.
- */
+/** The cluster's view of its nodes' watchdog devices. A node attribute records whether each node's lease watchdog feeds one, and {@code have-watchdog} whether all do. Pure. */
 public final class Watchdogs {
-    /** The transient attribute of a node: {@code true} while its guard feeds a watchdog. */
+    /** The transient node attribute that is {@code true} while the node feeds a watchdog device. */
     public static final String ATTRIBUTE = "#watchdog";
 
     private static final String PROPERTY = "have-watchdog";
 
     private Watchdogs() {}
 
-    /** Whether a node's guard feeds a watchdog, or did when the node was last heard. */
+    /** Returns whether a node feeds a watchdog device, or did when it was last seen. */
     public static boolean isFed(ClusterState state, String node) {
         for (Element each : state.cib().childOrEmpty("status").children("node_state")) {
             if (node.equals(each.attribute("uname"))) {
@@ -26,7 +23,7 @@ public final class Watchdogs {
         return false;
     }
 
-    /** The state with {@code have-watchdog} as it is. */
+    /** Returns the state with {@code have-watchdog} brought up to date. */
     static ClusterState told(ClusterState state) {
         boolean any = false;
         boolean all = true;
@@ -43,10 +40,7 @@ public final class Watchdogs {
                 : state.with(Cibs.advanced(Cibs.withProperty(state.cib(), PROPERTY, value)));
     }
 
-    /**
-     * After how long a lost node counts as reset by its watchdog, in milliseconds; empty where that
-     * is not relied on. A node that freezes what it runs feeds its watchdog on, so that it is none.
-     */
+    /** Returns the time after which a lost node is assumed to have been reset by its watchdog device, in milliseconds; empty if the cluster cannot rely on that. A node that freezes its resources keeps feeding its watchdog, so the freeze policy excludes it. */
     static Optional<Long> goneMs(ClusterState state) {
         return "freeze".equals(state.property("no-quorum-policy")) && FencingDesk.hasDevices(state)
                 ? Optional.empty()

@@ -1,7 +1,4 @@
-/**
- * The living cluster, pure: what is replicated and how commands change it, what nodes say to each
- * other, and the controller of a node as a function from inputs to effects.
- */
+/** The cluster controller, free of I/O: the replicated state, the commands that change it, the messages between nodes, and each node's state machine from inputs to effects. */
 @NullMarked
 package io.aplomb.cluster.controller;
 

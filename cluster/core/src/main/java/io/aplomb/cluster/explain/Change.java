@@ -5,12 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Something a person could do, and the state as it would be then.
- *
- * @param done what is done, as the first half of a sentence
- * @param command how to do it on a cluster of Pacemaker
- */
+/** An action that an operator could take, and its effect on the CIB. @param done the description, as the first half of a sentence @param command the equivalent command on a Pacemaker cluster */
 record Change(Phrase done, String command, UnaryOperator<Element> effect) {
 
     static Change unstandby(String node) {
@@ -127,7 +122,7 @@ record Change(Phrase done, String command, UnaryOperator<Element> effect) {
                         .toList());
     }
 
-    /** Changes all that is said of a node, in the configuration and in the status. */
+    /** Applies a change to the node's entries in both the configuration and the status section. */
     private static Element ofNode(Element cib, String node, UnaryOperator<Element> change) {
         return cib.withChildren(
                 cib.children().stream()

@@ -13,13 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Why a resource is where it is, or what runs on a node and what could not; told from what the
- * scheduler noted while it decided. What would change it is tried, by deciding again.
- */
+/** Explains why a resource is placed where it is, or what can and cannot run on a node, from the scheduler's placement traces. Finds changes that would alter the placement by running the scheduler again on each. */
 public final class Explanation {
 
-    /** More suggestions than these nobody reads. */
+    /** Limit on the changes tried, to keep the output readable. */
     private static final int MOST_CHANGES = 12;
 
     private final Element cib;
@@ -35,7 +32,7 @@ public final class Explanation {
         this.language = language;
     }
 
-    /** The text about a resource or a node; empty where there is none of that name. */
+    /** Returns the explanation for a resource or node, or empty if there is none with that name. */
     public static Optional<String> of(
             Element cib, OffsetDateTime now, String name, Language language) {
         Explanation explanation = new Explanation(cib, now, language);
@@ -63,7 +60,7 @@ public final class Explanation {
             line("", "The cluster has no quorum.", "Le cluster n'a pas le quorum.");
         }
         if (account.wantedStopped()) {
-            line("", "It shall be stopped (target-role).", "Elle doit être arrêtée (target-role).");
+            line("", "It is configured to be stopped (target-role).", "Elle doit être arrêtée (target-role).");
         }
         if (!account.managed()) {
             line(
@@ -74,7 +71,8 @@ public final class Explanation {
         if (account.blocked()) {
             line(
                     "",
-                    "It is blocked: after a failure nothing is done until somebody cleans up.",
+                    "It is blocked after a failure: no action is taken until the failure"
+ + " is cleaned up.",
                     "Elle est bloquée : après un échec, rien n'est fait avant un nettoyage.");
         }
         account.places().forEach(place -> place(account, place));
@@ -89,7 +87,7 @@ public final class Explanation {
         String next = list(account.next());
         String now = list(account.now());
         if (account.next().isEmpty()) {
-            line("", name + " runs nowhere.", name + " ne s'exécute nulle part.");
+            line("", name + " is not running on any node.", name + " ne s'exécute nulle part.");
         } else if (account.next().equals(account.now())) {
             line(
                     "",
@@ -100,7 +98,7 @@ public final class Explanation {
         } else {
             line(
                     "",
-                    name + " goes from " + now + " to " + next + ".",
+                    name + " moves from " + now + " to " + next + ".",
                     name + " va de " + now + " à " + next + ".");
         }
     }
@@ -124,7 +122,7 @@ public final class Explanation {
         }
     }
 
-    /** Tries what could be done, and tells what would help. */
+    /** Simulates each candidate change and prints those that alter the placement. */
     private void changes(String name, Account account) {
         List<Phrase> told = new ArrayList<>();
         for (Change change : possible(name, account).values()) {
@@ -153,7 +151,7 @@ public final class Explanation {
                         + change.command());
     }
 
-    /** By command, so that nothing is said twice. */
+    /** Returns the candidate changes, keyed by command to remove duplicates. */
     private static Map<String, Change> possible(String name, Account account) {
         List<Change> all = new ArrayList<>();
         if (account.wantedStopped()) {
@@ -222,11 +220,11 @@ public final class Explanation {
                 next
                         ? now
                                 ? new Phrase("stays here", "reste ici")
-                                : new Phrase("comes here", "vient ici")
+                                : new Phrase("moves here", "vient ici")
                         : now
                                 ? new Phrase("leaves", "part d'ici")
                                 : place.score() < 0
-                                        ? new Phrase("may not be here", "ne peut être ici")
+                                        ? new Phrase("cannot run here", "ne peut être ici")
                                         : new Phrase("is elsewhere", "est ailleurs");
         List<Phrase> reasons = new ArrayList<>(Reasons.of(place));
         reasons.removeAll(Reasons.ofMachine(place.machine()));

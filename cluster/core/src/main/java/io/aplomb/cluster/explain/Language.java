@@ -1,6 +1,6 @@
 package io.aplomb.cluster.explain;
 
-/** The languages in which people are spoken to. */
+/** The languages of user-facing text. */
 public enum Language {
     /** English. */
     ENGLISH,

@@ -2,10 +2,10 @@ package io.aplomb.cluster.explain;
 
 import java.util.List;
 
-/** The same said in both languages of the product. */
+/** A text in both English and French. */
 record Phrase(String english, String french) {
 
-    /** What is said between the parts, in each language. */
+    /** Joins the parts with a separator, in each language. */
     static Phrase joined(String between, List<Phrase> parts) {
         return new Phrase(
                 String.join(between, parts.stream().map(Phrase::english).toList()),

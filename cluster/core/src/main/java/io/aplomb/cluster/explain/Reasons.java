@@ -6,11 +6,11 @@ import io.aplomb.cluster.schedule.Contribution;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts into words what speaks for and against a node. */
+/** Describes the factors for and against placing a resource on a node. */
 final class Reasons {
     private Reasons() {}
 
-    /** Everything about a node that keeps resources away from it, and what was counted. */
+    /** Returns the node conditions that exclude resources, followed by the score contributions. */
     static List<Phrase> of(Account.Place place) {
         List<Phrase> reasons = new ArrayList<>(ofMachine(place.machine()));
         for (Contribution each : place.contributions()) {
@@ -52,7 +52,7 @@ final class Reasons {
                     case LOCATION ->
                             against
                                     ? new Phrase(
-                                            "the constraint " + name + " is against it",
+                                            "the constraint " + name + " avoids it",
                                             "la contrainte " + name + " s'y oppose")
                                     : new Phrase(
                                             "the constraint " + name + " prefers it",
@@ -63,14 +63,14 @@ final class Reasons {
                                     "la santé du nœud (" + name + ")");
                     case STICKINESS ->
                             new Phrase(
-                                    "it is there already (resource-stickiness)",
+                                    "it is already running there (resource-stickiness)",
                                     "elle y est déjà (resource-stickiness)");
                     case FAILURES -> failures(each, place);
                     case COLOCATION ->
                             new Phrase("the colocation " + name, "la colocation " + name);
                     case FOLLOWER ->
                             new Phrase(
-                                    "what " + name + " prefers, which goes with it",
+                                    "the preference of " + name + ", which is colocated with it",
                                     "ce que préfère " + name + ", qui va avec elle");
                     case TICKET ->
                             new Phrase(

@@ -1,4 +1,4 @@
-/** Why resources are where they are, and what would change it, in words for people. */
+/** Human-readable explanations of resource placement, and of the changes that would alter it. */
 @NullMarked
 package io.aplomb.cluster.explain;
 

@@ -1,23 +1,16 @@
 package io.aplomb.cluster.fence;
 
-/**
- * What came of a run of an agent.
- *
- * @param status its exit status; 0 is success
- * @param timedOut it took too long and was killed
- * @param output what it printed
- * @param reason what it said about a failure; for people
- */
+/** Result of one run of a fence agent. @param status the exit status; 0 is success @param timedOut whether the agent was killed for exceeding its timeout @param output the agent's output @param reason the agent's human-readable error message */
 public record FenceAnswer(int status, boolean timedOut, String output, String reason) {
 
-    /** Whether it did what it was to do. */
+    /** Returns whether the agent exited with status 0 in time. */
     public boolean succeeded() {
         return status == 0 && !timedOut;
     }
 
-    /** In one line, for people. */
+    /** Returns a one-line description of the result. */
     public String text() {
-        String what = timedOut ? "not done in time" : "exit status " + status;
+        String what = timedOut ? "timed out" : "exit status " + status;
         return reason.isBlank() ? what : what + " (" + reason.strip() + ")";
     }
 }

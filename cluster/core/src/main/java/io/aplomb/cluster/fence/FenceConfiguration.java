@@ -11,19 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What a cluster's configuration says of fencing.
- *
- * @param devices those that this node may use, in the order of the configuration
- * @param levels the topology
- * @param attributes of each node: the permanent ones
- */
+/** The fencing part of a cluster configuration. Immutable. @param devices the devices that this node may use, in configuration order @param levels the fencing topology @param attributes the permanent attributes of each node */
 public record FenceConfiguration(
         List<FenceDevice> devices,
         List<FenceLevel> levels,
         Map<String, Map<String, String>> attributes) {
 
-    /** No device. */
+    /** A configuration without devices. */
     public static final FenceConfiguration NONE =
             new FenceConfiguration(List.of(), List.of(), Map.of());
 
@@ -35,15 +29,12 @@ public record FenceConfiguration(
         attributes = Map.copyOf(attributes);
     }
 
-    /** A device by its name. */
+    /** Returns the device with the given name. */
     public Optional<FenceDevice> device(String name) {
         return devices.stream().filter(device -> device.name().equals(name)).findFirst();
     }
 
-    /**
-     * The levels for a node, in order: those that name it, else those whose attribute it has, else
-     * those whose pattern its name matches; empty where none is for it.
-     */
+    /** Returns the levels for a node in index order: those that target it by name, or else by attribute, or else by pattern. Empty if none matches. */
     public List<FenceLevel> levelsFor(String node) {
         Map<String, String> known = attributes.getOrDefault(node, Map.of());
         List<Class<? extends FenceLevel.Target>> kinds =
@@ -62,12 +53,7 @@ public record FenceConfiguration(
         return List.of();
     }
 
-    /**
-     * Reads it.
-     *
-     * @param cib the whole
-     * @param self this node: devices that are banned from it are left out
-     */
+    /** Reads the fencing configuration. @param cib the complete CIB @param self the local node; devices banned from it are omitted */
     public static FenceConfiguration of(Element cib, RuleInput input, String self) {
         Element configuration = References.resolved(cib).childOrEmpty("configuration");
         List<FenceDevice> devices = new ArrayList<>();
@@ -106,7 +92,7 @@ public record FenceConfiguration(
                 .orElseGet(() -> Element.of("template", Map.of()));
     }
 
-    /** Empty where it is switched off. */
+    /** Reads a device, or returns empty if it is disabled. */
     private static Optional<FenceDevice> device(
             Element primitive, Element template, RuleInput input) {
         Map<String, String> meta = values("meta_attributes", primitive, template, input);
@@ -128,7 +114,7 @@ public record FenceConfiguration(
         return values;
     }
 
-    /** A device need not run where it is used, but it may be kept away from a node for good. */
+    /** Returns whether a -INFINITY location constraint bans the device from this node. A device need not be started on a node to be used there. */
     private static boolean isBanned(String device, String self, Element constraints) {
         for (Element location : constraints.children("rsc_location")) {
             if (location.attribute("rsc", "").equals(device)

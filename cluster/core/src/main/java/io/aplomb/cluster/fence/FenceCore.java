@@ -11,17 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fencer: (state, input, now) to effects. It runs orders ({@link FencingRun}) side by side,
- * gives each device no more to do at a time than it can, and remembers what devices and agents said
- * of themselves. Not for several threads at once.
- */
+/** State machine of the fencer: maps an input and the time to effects. Runs fencing requests ({@link FencingRun}) concurrently, enforces each device's action limit, and caches agent metadata and host lists. Not thread-safe. */
 public final class FenceCore {
 
-    /** What a device listed counts so long: its answer takes time, and a node to fence has none. */
+    /** How long a device's host list is cached. Listing is slow, and fencing is urgent. */
     private static final long LIST_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** The status of an agent that is not there, as a shell has it. */
+    /** Exit status for a missing agent, as in a shell. */
     private static final int NOT_THERE = 127;
 
     private final String self;
@@ -36,25 +32,23 @@ public final class FenceCore {
     private long runs;
     private long nowNs;
 
-    /** What a device said that it can fence; empty where it cannot say. */
+    /** A device's cached host list; empty if the device cannot list its hosts. */
     private record Listed(FenceDevice device, Optional<List<String>> hosts, long atNs) {}
 
-    /** What an agent said of itself. */
+    /** The result of a metadata request to an agent. */
     record Described(Optional<FenceMetadata> metadata, String why) {}
 
-    /** Whether a device can fence a node, and why not. */
+    /** Whether a device can fence a node and, if not, the reason. */
     record Eligibility(boolean can, String why) {
         static final Eligibility YES = new Eligibility(true, "");
     }
 
-    /**
-     * @param self this node
-     */
+    /** Creates a fencer. @param self the name of the local node */
     public FenceCore(String self) {
         this.self = self;
     }
 
-    /** Takes an input at a time, which never goes back, in nanoseconds of a monotonic clock. */
+    /** Processes an input and returns the resulting effects. @param atNs the monotonic time, which must not decrease between calls */
     public List<FenceEffect> on(FenceInput input, long atNs) {
         nowNs = atNs;
         switch (input) {
@@ -74,7 +68,7 @@ public final class FenceCore {
             case FenceInput.Ended(long run, FenceAnswer answer) -> ended(run, answer);
             case FenceInput.Confirmed(String target) -> confirmed(target);
             case FenceInput.TimeCame _ -> {
-                // What is due begins below.
+                // Jobs that are due are started below.
             }
         }
         begin();
@@ -83,7 +77,7 @@ public final class FenceCore {
         return result;
     }
 
-    /** When {@link FenceInput.TimeCame} is due; {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next {@link FenceInput.TimeCame} is due, or {@link Long#MAX_VALUE} for never. */
     public long dueNs() {
         return jobs.stream()
                 .filter(job -> !job.isRunning() && job.notBeforeNs > nowNs)
@@ -92,7 +86,7 @@ public final class FenceCore {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Orders that are not at their end. */
+    /** Returns the requests that have not finished. */
     public List<FenceOrder> pending() {
         return orders.stream().map(FencingRun::order).toList();
     }
@@ -155,12 +149,12 @@ public final class FenceCore {
         return configuration;
     }
 
-    /** What runs here may be newer than what this node knows of the configuration. */
+    /** Looks up a device. Locally registered devices take precedence, because they may be newer than this node's copy of the configuration. */
     Optional<FenceDevice> device(String name) {
         return Optional.ofNullable(registered.get(name)).or(() -> configuration.device(name));
     }
 
-    /** Those of the highest priority first. */
+    /** Returns all devices, highest priority first. */
     List<FenceDevice> devices() {
         Map<String, FenceDevice> all = new LinkedHashMap<>();
         configuration.devices().forEach(device -> all.put(device.name(), device));
@@ -178,7 +172,7 @@ public final class FenceCore {
         return nowNs;
     }
 
-    /** What an agent says of itself, now or when it has. */
+    /** Passes an agent's metadata to the callback, immediately if cached or else when it arrives. */
     void describe(String agent, Consumer<Described> then) {
         FenceMetadata known = metadata.get(agent);
         if (known != null) {
@@ -202,7 +196,7 @@ public final class FenceCore {
         }
     }
 
-    /** Whether a device can fence a node, now or when it has said so. */
+    /** Determines whether a device can fence a node, and passes the result to the callback, possibly later. */
     void check(
             FenceDevice device,
             FenceMetadata of,
@@ -211,7 +205,7 @@ public final class FenceCore {
             Consumer<Eligibility> then) {
         switch (device.hostCheck(of)) {
             case NONE -> then.accept(Eligibility.YES);
-            case STATIC_LIST -> then.accept(eligible(device.lists(target), "it does not list it"));
+            case STATIC_LIST -> then.accept(eligible(device.lists(target), "the node is not in its host list"));
             case DYNAMIC_LIST -> checkList(device, target, timeoutMs, then);
             case STATUS -> checkStatus(device, target, timeoutMs, then);
         }
@@ -243,7 +237,7 @@ public final class FenceCore {
                         device, "list", null, device.timeoutMs("list", timeoutMs), nowNs, told));
     }
 
-    /** A device that cannot list is asked for the state of the node. */
+    /** Checks the target against the host list, or queries its status if the device cannot list its hosts. */
     private void judge(
             FenceDevice device,
             String target,
@@ -256,7 +250,7 @@ public final class FenceCore {
         }
         String name = device.alias(target).orElse(target);
         boolean can = HostNames.contains(listed.hosts.get(), name);
-        then.accept(eligible(can, "it does not list it"));
+        then.accept(eligible(can, "the node is not in its host list"));
     }
 
     private void checkStatus(
@@ -271,16 +265,16 @@ public final class FenceCore {
                         answer -> {
                             boolean can = !answer.timedOut() && isState(answer.status());
                             then.accept(
-                                    eligible(can, "it does not know its state: " + answer.text()));
+                                    eligible(can, "it cannot report the node's status: " + answer.text()));
                         }));
     }
 
-    /** 0 is on, 2 is off. */
+    /** Returns whether the exit status is a power state: 0 is on, 2 is off. */
     private static boolean isState(int status) {
         return status == 0 || status == 2;
     }
 
-    /** An action with its repetitions, when the device has time for it. */
+    /** Queues a job, which starts when the device has capacity. */
     void submit(FenceJob job) {
         jobs.add(job);
     }
@@ -301,7 +295,7 @@ public final class FenceCore {
         }
     }
 
-    /** What is due and for which the device has time; what switches off a node before the rest. */
+    /** Starts the jobs that are due and whose device has capacity, off and reboot actions first. */
     private void begin() {
         FenceJob next = nextJob();
         while (next != null) {

@@ -10,14 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A fence device: a resource of class {@code stonith}, and what its {@code pcmk_*} parameters say
- * (pacemaker-fenced(7)).
- *
- * @param agent such as {@code fence_ipmilan}
- * @param parameters all of them, those for the agent too
- * @param priority of devices that can fence a node those of the highest are tried first
- */
+/** A fence device: a resource of class {@code stonith}, with accessors for its {@code pcmk_*} parameters (pacemaker-fenced(7)). Immutable. @param agent the fence agent, such as {@code fence_ipmilan} @param parameters all parameters, including those passed to the agent @param priority devices with a higher priority are tried first */
 public record FenceDevice(String name, String agent, Map<String, String> parameters, int priority) {
 
     private static final int DEFAULT_RETRIES = 2;
@@ -30,19 +23,19 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     }
 
-    /** How it is known whom it can fence. */
+    /** Method of determining which nodes a device can fence. */
     public enum HostCheck {
-        /** From the list and the map in the configuration. */
+        /** Use the configured host list and host map. */
         STATIC_LIST,
-        /** From the agent's action {@code list}. */
+        /** Run the agent's {@code list} action. */
         DYNAMIC_LIST,
-        /** From the agent's action {@code status} for the node. */
+        /** Run the agent's {@code status} action for the node. */
         STATUS,
-        /** It can fence everybody. */
+        /** Assume that the device can fence every node. */
         NONE
     }
 
-    /** What is configured, else what the configuration or the agent make possible. */
+    /** Returns the configured host check, or else the default for the parameters and the agent's actions. */
     public HostCheck hostCheck(FenceMetadata metadata) {
         String configured = parameters.get("pcmk_host_check");
         if (configured != null) {
@@ -62,13 +55,13 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         return metadata.supports("status") ? HostCheck.STATUS : HostCheck.NONE;
     }
 
-    /** Whether the configuration says that it can fence that node. */
+    /** Returns whether the configured host list or host map contains the node. */
     public boolean lists(String target) {
         return HostNames.contains(HostNames.list(parameters.getOrDefault(HOST_LIST, "")), target)
                 || alias(target).isPresent();
     }
 
-    /** What the device calls that node, where the map says so. */
+    /** Returns the device's name for the node, if the host map defines one. */
     public Optional<String> alias(String target) {
         return ofHost(HostNames.map(parameters.getOrDefault(HOST_MAP, "")), target);
     }
@@ -80,12 +73,7 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
                 .findFirst();
     }
 
-    /**
-     * What the agent reads on its standard input.
-     *
-     * @param action as the cluster calls it; the device may have another word for it
-     * @param target the node it is about; null for none
-     */
+    /** Returns the arguments to write to the agent's standard input. @param action the cluster's name for the action, which the device may remap @param target the target node, or null for none */
     public Map<String, String> arguments(
             String action, @Nullable String target, FenceMetadata metadata) {
         Map<String, String> arguments = new LinkedHashMap<>();
@@ -120,7 +108,7 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         return plugOnly ? "plug" : "port";
     }
 
-    /** An old configuration's {@code action} was meant for what is a reboot now. */
+    /** Returns the agent action to run. The legacy {@code action} parameter applies only to reboot. */
     private String wordFor(String action) {
         String word = parameters.get("pcmk_" + action + "_action");
         if (word == null && action.equals("reboot")) {
@@ -129,18 +117,18 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         return word == null ? action : word;
     }
 
-    /** How long an action may take, in milliseconds. */
+    /** Returns the timeout of an action in milliseconds, or the default if none is configured. */
     public long timeoutMs(String action, long otherwiseMs) {
         long millis = Intervals.timeoutMillis(parameters.get("pcmk_" + action + "_timeout"));
         return millis > 0 ? millis : otherwiseMs;
     }
 
-    /** How often it is tried in all. */
+    /** Returns the maximum number of attempts for an action. */
     public int tries(String action) {
         return number("pcmk_" + action + "_retries", DEFAULT_RETRIES, 1);
     }
 
-    /** How many actions it can do at a time. */
+    /** Returns the maximum number of concurrent actions. */
     public int limit() {
         int limit = number("pcmk_action_limit", 1, -1);
         return limit < 0 ? Integer.MAX_VALUE : Math.max(1, limit);
@@ -155,11 +143,7 @@ public record FenceDevice(String name, String agent, Map<String, String> paramet
         }
     }
 
-    /**
-     * How long to wait before that node is switched off, lest two nodes fence each other.
-     *
-     * @param chance from 0 to 1: where between the base and the maximum
-     */
+    /** Returns the delay before an off or reboot action, which keeps two nodes from fencing each other. @param chance a random value from 0 to 1 that selects a delay between the base and the maximum */
     public long delayMs(String action, String target, double chance) {
         if (!List.of("off", "reboot").contains(action)) {
             return 0;

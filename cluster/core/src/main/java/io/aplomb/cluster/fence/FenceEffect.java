@@ -4,13 +4,13 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the fencer wants done. */
+/** An action that the fencer asks its caller to perform. */
 public sealed interface FenceEffect {
 
-    /** An agent is asked for its metadata; answered by {@link FenceInput.Described}. */
+    /** Requests an agent's metadata. The caller replies with {@link FenceInput.Described}. */
     record Describe(String agent) implements FenceEffect {}
 
-    /** An agent is run; answered by {@link FenceInput.Ended} unless it is aborted. */
+    /** Runs an agent. The caller replies with {@link FenceInput.Ended} unless the run is aborted. */
     record Run(long run, String device, String agent, Map<String, String> arguments, long timeoutMs)
             implements FenceEffect {
         public Run {
@@ -18,18 +18,13 @@ public sealed interface FenceEffect {
         }
     }
 
-    /** A run is of no interest any more. */
+    /** Aborts a run whose result is no longer needed. */
     record Abort(long run) implements FenceEffect {}
 
-    /**
-     * An order came to its end.
-     *
-     * @param devices what did it, {@code human} where a person said so; empty where nothing did
-     * @param reason why it failed; empty where it did not
-     */
+    /** Reports that a fencing request finished. @param devices the devices that fenced the node, {@code human} for a manual confirmation, or empty on failure @param reason the reason for the failure; empty on success */
     record Finished(FenceOrder order, boolean succeeded, String devices, String reason)
             implements FenceEffect {}
 
-    /** A device was looked at. */
+    /** Reports the result of monitoring a device. */
     record Answered(String id, FenceAnswer answer) implements FenceEffect {}
 }

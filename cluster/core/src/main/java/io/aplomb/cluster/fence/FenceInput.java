@@ -2,42 +2,34 @@ package io.aplomb.cluster.fence;
 
 import java.util.Optional;
 
-/** What happens to the fencer. */
+/** An input to the fencer. */
 public sealed interface FenceInput {
 
-    /** Another configuration; what is under way goes on by the old one. */
+    /** The configuration changed. Requests in progress keep using the old one. */
     record Configured(FenceConfiguration configuration) implements FenceInput {}
 
-    /** A device that runs here, whether the configuration names it or not. */
+    /** A device was started on this node, whether or not the configuration contains it. */
     record Registered(FenceDevice device) implements FenceInput {}
 
-    /** It does not run here any more. */
+    /** A device was stopped on this node. */
     record Unregistered(String name) implements FenceInput {}
 
-    /**
-     * A node is to be fenced.
-     *
-     * @param chance from 0 to 1, for delays that are to differ by chance
-     */
+    /** A request to fence a node. @param chance a random value from 0 to 1, used for random delays */
     record Ordered(FenceOrder order, double chance) implements FenceInput {}
 
-    /**
-     * A device is to be looked at.
-     *
-     * @param id by which the answer is known
-     */
+    /** A request to monitor a device. @param id identifies the reply */
     record Asked(String id, String device, long timeoutMs) implements FenceInput {}
 
-    /** An agent has told what it is; empty where it did not. */
+    /** The result of a metadata request; the metadata is empty if the request failed. */
     record Described(String agent, Optional<FenceMetadata> metadata, String why)
             implements FenceInput {}
 
-    /** A run of an agent came to its end. */
+    /** An agent run ended. */
     record Ended(long run, FenceAnswer answer) implements FenceInput {}
 
-    /** A person says that a node is down for certain. */
+    /** An operator confirmed that a node is down. */
     record Confirmed(String target) implements FenceInput {}
 
-    /** Nothing but that time has passed. */
+    /** A timer tick. */
     record TimeCame() implements FenceInput {}
 }

@@ -4,13 +4,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One action of one device, with its repetitions. */
+/** One action on one device, including its retries. */
 final class FenceJob {
 
-    /** Between a failure and the next try: the device may be busy. */
+    /** Delay before a retry, because the device may be busy. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** With less of its time left than this share it is not tried again. */
+    /** No retry is made if less than this fraction of the timeout remains. */
     private static final double LEFT_FOR_RETRY = 0.3;
 
     static final long NO_RUN = -1;
@@ -21,16 +21,14 @@ final class FenceJob {
     final long timeoutMs;
     final Consumer<FenceAnswer> then;
 
-    /** It does not begin, or begin again, before that. */
+    /** The earliest time for the next attempt. */
     long notBeforeNs;
 
     long run = NO_RUN;
     int tries;
     private long firstStartNs;
 
-    /**
-     * @param then gets the last answer
-     */
+    /** Creates a job. @param then receives the result of the final attempt */
     FenceJob(
             FenceDevice device,
             String action,
@@ -50,12 +48,12 @@ final class FenceJob {
         return run != NO_RUN;
     }
 
-    /** Whether a node is off because of it: nothing may hold it up. */
+    /** Returns whether this action powers a node off and therefore takes priority. */
     boolean isUrgent() {
         return action.equals("off") || action.equals("reboot");
     }
 
-    /** It begins; answers how long it may take. */
+    /** Starts an attempt and returns its timeout in milliseconds. */
     long begin(long number, long nowNs) {
         if (tries == 0) {
             firstStartNs = nowNs;
@@ -65,7 +63,7 @@ final class FenceJob {
         return leftMs(nowNs);
     }
 
-    /** Whether an answer is the last one; if not, it waits to be tried again. */
+    /** Records the result of an attempt and returns whether it is final. If not, schedules a retry. */
     boolean isLast(FenceAnswer answer, long nowNs) {
         run = NO_RUN;
         boolean off = action.equals("status") && answer.status() == 2;

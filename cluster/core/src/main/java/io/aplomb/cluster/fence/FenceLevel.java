@@ -7,26 +7,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/**
- * A level of the fencing topology: devices that fence certain nodes together, all of them.
- *
- * @param index from 1 to 9; levels are tried in this order
- * @param devices in this order
- */
+/** A level of the fencing topology: devices that must all succeed to fence a target. Immutable. @param index from 1 to 9; levels are tried in ascending order @param devices the devices, in execution order */
 public record FenceLevel(Target target, int index, List<String> devices) {
 
     public FenceLevel {
         devices = List.copyOf(devices);
     }
 
-    /** Which nodes. */
+    /** Selector for the nodes that a level applies to. */
     public sealed interface Target {
 
-        /** Whether that node is meant. */
+        /** Returns whether the selector matches the node. */
         boolean matches(String node, Map<String, String> attributes);
     }
 
-    /** One. */
+    /** Selects one node by name. */
     public record Name(String name) implements Target {
         @Override
         public boolean matches(String node, Map<String, String> attributes) {
@@ -34,7 +29,7 @@ public record FenceLevel(Target target, int index, List<String> devices) {
         }
     }
 
-    /** Those whose name has that in it: an extended regular expression. */
+    /** Selects the nodes whose name contains a match of an extended regular expression. */
     public record Names(String expression) implements Target {
         @Override
         public boolean matches(String node, Map<String, String> attributes) {
@@ -50,7 +45,7 @@ public record FenceLevel(Target target, int index, List<String> devices) {
         }
     }
 
-    /** Those with that attribute. */
+    /** Selects the nodes that have an attribute value. */
     public record Attribute(String name, String value) implements Target {
         @Override
         public boolean matches(String node, Map<String, String> attributes) {

@@ -10,15 +10,10 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/**
- * What a fence agent says of itself (its action {@code metadata}).
- *
- * @param parameters the names of those it takes
- * @param actions what it can do
- */
+/** The output of a fence agent's {@code metadata} action. Immutable. @param parameters the names of the supported parameters @param actions the supported actions, by name */
 public record FenceMetadata(Set<String> parameters, Map<String, Action> actions) {
 
-    /** Of an agent that says nothing. */
+    /** Empty metadata. */
     public static final FenceMetadata NONE = new FenceMetadata(Set.of(), Map.of());
 
     public FenceMetadata {
@@ -26,36 +21,27 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
         actions = Map.copyOf(actions);
     }
 
-    /**
-     * An action.
-     *
-     * @param onTarget it is to be done on the machine that it is about
-     * @param automatic a node is to have it done before it runs resources: unfencing
-     */
+    /** Flags of an agent action. @param onTarget whether the action must run on the target node @param automatic whether a node needs this action before it may run resources (unfencing) */
     public record Action(boolean onTarget, boolean automatic) {}
 
-    /** Whether it can do that. */
+    /** Returns whether the agent supports the action. */
     public boolean supports(String action) {
         return actions.containsKey(action);
     }
 
-    /** Whether nodes have to be unfenced by it. */
+    /** Returns whether the agent requires nodes to be unfenced. */
     public boolean unfences() {
         Action on = actions.get("on");
         return on != null && on.automatic();
     }
 
-    /** Whether it unfences only the machine it runs on. */
+    /** Returns whether the agent can unfence only the node it runs on. */
     public boolean unfencesItsOwn() {
         Action on = actions.get("on");
         return on != null && on.onTarget();
     }
 
-    /**
-     * Reads what it printed.
-     *
-     * @throws IllegalArgumentException when that is no metadata
-     */
+    /** Parses an agent's metadata output. @throws IllegalArgumentException if the text is not fence agent metadata */
     public static FenceMetadata parse(String xml) {
         XMLInputFactory factory = XMLInputFactory.newFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -64,7 +50,7 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
         Map<String, Action> actions = new LinkedHashMap<>();
         boolean agent = false;
         try {
-            // Some print warnings before it.
+            // Some agents print warnings before the XML.
             int start = Math.max(0, xml.indexOf('<'));
             XMLStreamReader in =
                     factory.createXMLStreamReader(new StringReader(xml.substring(start)));
@@ -80,15 +66,15 @@ public record FenceMetadata(Set<String> parameters, Map<String, Action> actions)
                                     text(in, "name"),
                                     new Action(isSet(in, "on_target"), isSet(in, "automatic")));
                     default -> {
-                        // For people.
+                        // The other elements are documentation.
                     }
                 }
             }
         } catch (XMLStreamException broken) {
-            throw new IllegalArgumentException("no metadata: " + broken.getMessage(), broken);
+            throw new IllegalArgumentException("invalid metadata: " + broken.getMessage(), broken);
         }
         if (!agent) {
-            throw new IllegalArgumentException("no metadata of a fence agent");
+            throw new IllegalArgumentException("the output is not fence agent metadata");
         }
         return new FenceMetadata(parameters, actions);
     }

@@ -1,13 +1,4 @@
 package io.aplomb.cluster.fence;
 
-/**
- * A node is to be fenced.
- *
- * @param id by which the answer is known
- * @param target the node
- * @param action off, reboot or on
- * @param timeoutMs for each action of a device that has no time of its own, in milliseconds
- * @param delayMs before the first device acts, beside its own; a negative number for none at all,
- *     not even its own
- */
+/** A request to fence a node. @param id identifies the reply @param target the node to fence @param action off, reboot or on @param timeoutMs the timeout of each action for which the device configures none @param delayMs the delay before the first device acts, added to the device's own delay; a negative value disables both */
 public record FenceOrder(String id, String target, String action, long timeoutMs, long delayMs) {}

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One order from its beginning to its end.
+ * Execution of one fencing request.
  *
  * <pre>
- *  levels of the topology; without one, each device that can fence the node is a level
+ *  Levels come from the topology; without one, each device is a level of its own.
  *    level 1: device a, then b ... all succeed -&gt; the node is fenced
- *             one fails               -&gt; level 2 ... no level left -&gt; it failed
- *  a reboot by several devices of one level: off by all, then on by all; the node is fenced once
- *  all are off, whatever becomes of on
+ *             one fails                        -&gt; level 2 ... no level left -&gt; failure
+ *  A reboot by several devices of one level runs "off" on all, then "on" on all. The node
+ *  is fenced once all are off, whatever the result of "on".
  * </pre>
  */
 final class FencingRun {
@@ -30,14 +30,14 @@ final class FencingRun {
     private final List<FenceOrder> joined = new ArrayList<>();
     private final List<String> reasons = new ArrayList<>();
 
-    /** Names of devices that have acted, for the record. */
+    /** Names of the devices that succeeded, for the fencing history. */
     private final List<String> acted = new ArrayList<>();
 
     private List<List<String>> levels = List.of();
     private int level;
     private int device;
 
-    /** The second half of a reboot by several devices. */
+    /** True during the "on" phase of a reboot by several devices. */
     private boolean switchingOn;
 
     private boolean delayed;
@@ -59,7 +59,7 @@ final class FencingRun {
         return first.target().equalsIgnoreCase(target) && first.action().equals(action);
     }
 
-    /** The same is wanted once more, and not done twice. */
+    /** Merges a duplicate request into this run, so that the node is fenced only once. */
     void join(FenceOrder order) {
         joined.add(order);
     }
@@ -77,9 +77,7 @@ final class FencingRun {
         }
     }
 
-    /**
-     * Of devices that unfence all are needed; where there is none, one that switches on will do.
-     */
+    /** Collects the unfencing devices, which must all succeed. If there are none, any device that supports "on" is sufficient. */
     private void unfence(List<FenceDevice> rest, List<String> required) {
         if (rest.isEmpty()) {
             levels =
@@ -113,7 +111,7 @@ final class FencingRun {
                 });
     }
 
-    /** A person says that the node is down. */
+    /** Ends the run because an operator confirmed that the node is down. */
     void confirmed() {
         if (job != null) {
             core.abort(job);
@@ -121,7 +119,7 @@ final class FencingRun {
         end(true, "human", "");
     }
 
-    /** Goes on with the device at hand. */
+    /** Continues with the current device. */
     private void next() {
         if (ended) {
             return;
@@ -142,7 +140,7 @@ final class FencingRun {
         }
     }
 
-    /** Whether a reboot is made of off and on. */
+    /** Returns whether the reboot is split into off and on. */
     private boolean isSplit() {
         return first.action().equals(REBOOT) && levels.get(level).size() > 1;
     }
@@ -150,7 +148,7 @@ final class FencingRun {
     private void act(String name) {
         Optional<FenceDevice> found = core.device(name);
         if (found.isEmpty()) {
-            failed(name, "there is no such device that this node may use");
+            failed(name, "no such device is available to this node");
             return;
         }
         FenceDevice one = found.get();
@@ -170,7 +168,7 @@ final class FencingRun {
             return;
         }
         if (switchingOn) {
-            // What unfences does so when the node is back.
+            // An unfencing device runs "on" when the node rejoins.
             if (of.supports(ON) && !of.unfences()) {
                 submit(one, ON);
             } else {
@@ -184,8 +182,8 @@ final class FencingRun {
                 failed(
                         one.name(),
                         of.supports(ON)
-                                ? "it switches on only the machine it runs on"
-                                : "it cannot switch on");
+                                ? "it can run 'on' only on the target node"
+                                : "it does not support 'on'");
                 return;
             }
         }
@@ -203,7 +201,7 @@ final class FencingRun {
                 });
     }
 
-    /** A device that cannot do a reboot switches off. */
+    /** Returns the action to run, substituting off if the reboot is split or unsupported. */
     private String actionOf(FenceMetadata of) {
         boolean off = first.action().equals(REBOOT) && (isSplit() || !of.supports(REBOOT));
         return off ? OFF : first.action();

@@ -5,18 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Lists of hosts as users and agents write them. Names are compared in any case, as Pacemaker does.
- */
+/** Parser for the host lists that users configure and agents print. Names are compared case-insensitively, as in Pacemaker. */
 final class HostNames {
 
     private HostNames() {}
 
-    /**
-     * {@code pcmk_host_list}, and what an agent's {@code list} prints ({@code PORT,ALIAS} in each
-     * line): words between blanks, commas and semicolons, up to the first character that no name
-     * has; states of plugs are none.
-     */
+    /** Parses {@code pcmk_host_list} or the output of an agent's {@code list} action ({@code PORT,ALIAS} per line). Tokens are separated by whitespace, commas and semicolons, and end at the first character that is invalid in a name. The plug states "on" and "off" are skipped. */
     static List<String> list(String text) {
         List<String> names = new ArrayList<>();
         for (String word : text.split("[\\s,;]+")) {
@@ -41,10 +35,7 @@ final class HostNames {
                 || c == '.';
     }
 
-    /**
-     * {@code pcmk_host_map}, and {@code pcmk_delay_base} with a delay for each host: {@code
-     * node1:1;node2:2,3}. A backslash takes the next character as it is.
-     */
+    /** Parses {@code pcmk_host_map} or a per-host {@code pcmk_delay_base}: {@code node1:1;node2:2,3}. A backslash escapes the next character. */
     static Map<String, String> map(String text) {
         Map<String, String> map = new LinkedHashMap<>();
         StringBuilder word = new StringBuilder();

@@ -6,24 +6,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The ways in which an alert tells, beside scripts: what its {@code path} says behind {@code
- * aplomb:}, and the options (instance attributes) that each knows.
- */
+/** Names and options of the built-in alert transports. An alert selects one with the {@code path} {@code aplomb:NAME} instead of a script, and sets its options as instance attributes. */
 public final class AlertWays {
-    /** The begin of a path that is no script. */
+    /** Prefix of a path that names a built-in transport instead of a script. */
     public static final String PREFIX = "aplomb:";
 
-    /** By mail. */
+    /** The SMTP transport. */
     public static final String MAIL = "mail";
 
-    /** By a request of HTTP. */
+    /** The HTTP webhook transport. */
     public static final String WEBHOOK = "webhook";
 
-    /** By traps. */
+    /** The SNMP trap transport. */
     public static final String SNMP = "snmp";
 
-    /** Options that begin so are headers of a webhook's requests. */
+    /** Prefix of the options that set HTTP headers on webhook requests. */
     public static final String HEADER = "header.";
 
     private static final Set<String> EVERYWHERE = Set.of("lang", "retries");
@@ -58,19 +55,19 @@ public final class AlertWays {
 
     private AlertWays() {}
 
-    /** Their names. */
+    /** Returns the names of all built-in transports. */
     public static Set<String> names() {
         return Set.copyOf(OPTIONS.keySet());
     }
 
-    /** The way that a path names, which may be none of ours; empty for a script. */
+    /** Returns the transport name in a path, without checking that it exists; empty for a script. */
     public static Optional<String> of(String path) {
         return path.startsWith(PREFIX)
                 ? Optional.of(path.substring(PREFIX.length()))
                 : Optional.empty();
     }
 
-    /** The options of a way, in alphabetical order; {@link #HEADER} stands for all headers. */
+    /** Returns the options of a transport in alphabetical order; {@link #HEADER} represents all header options. */
     public static Set<String> options(String way) {
         Set<String> options = new TreeSet<>(EVERYWHERE);
         options.addAll(OPTIONS.getOrDefault(way, Set.of()));
@@ -80,7 +77,7 @@ public final class AlertWays {
         return options;
     }
 
-    /** Whether a way knows an option. */
+    /** Returns whether the transport supports the option. */
     public static boolean knows(String way, String option) {
         return EVERYWHERE.contains(option)
                 || OPTIONS.getOrDefault(way, Set.of()).contains(option)

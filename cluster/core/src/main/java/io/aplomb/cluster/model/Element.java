@@ -10,50 +10,42 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One element of a cluster information base, immutable. Text content does not occur in one and is
- * not kept.
- *
- * @param name the element's name
- * @param attributes in the order of the text
- * @param children in the order of the text
- * @param line where it stands in the text, from 1; 0 where it was made by a program
- */
+/** Immutable XML element of a cluster information base (CIB). A CIB has no text content, so none is kept. @param name the element name @param attributes the attributes, in document order @param children the child elements, in document order @param line the 1-based source line, or 0 if the element was not parsed from text */
 public record Element(
         String name, Map<String, String> attributes, List<Element> children, int line) {
 
-    /** Keeps unmodifiable copies. */
+    /** Makes unmodifiable copies of the attributes and children. */
     public Element {
         attributes = Collections.unmodifiableMap(new LinkedHashMap<>(attributes));
         children = List.copyOf(children);
     }
 
-    /** An element made by a program, without children. */
+    /** Creates an element with no children and no source line. */
     public static Element of(String name, Map<String, String> attributes) {
         return new Element(name, attributes, List.of(), 0);
     }
 
-    /** The value of an attribute, or null. */
+    /** Returns the value of an attribute, or null if it is absent. */
     public @Nullable String attribute(String attribute) {
         return attributes.get(attribute);
     }
 
-    /** The value of an attribute, or what is given where it is absent. */
+    /** Returns the value of an attribute, or the default if it is absent. */
     public String attribute(String attribute, String absent) {
         return attributes.getOrDefault(attribute, absent);
     }
 
-    /** Its {@code id}, empty where it has none. */
+    /** Returns the {@code id} attribute, or the empty string if it is absent. */
     public String id() {
         return attribute("id", "");
     }
 
-    /** Whether its name is this. */
+    /** Returns whether this element has the given name. */
     public boolean is(String wanted) {
         return name.equals(wanted);
     }
 
-    /** Its children of this name. */
+    /** Returns the children with the given name. */
     public List<Element> children(String wanted) {
         List<Element> found = new ArrayList<>();
         for (Element child : children) {
@@ -64,7 +56,7 @@ public record Element(
         return found;
     }
 
-    /** Its first child of this name. */
+    /** Returns the first child with the given name. */
     public Optional<Element> child(String wanted) {
         for (Element child : children) {
             if (child.is(wanted)) {
@@ -74,55 +66,52 @@ public record Element(
         return Optional.empty();
     }
 
-    /** Its first child of this name, or an empty element. */
+    /** Returns the first child with the given name, or an empty element of that name. */
     public Element childOrEmpty(String wanted) {
         return child(wanted).orElseGet(() -> of(wanted, Map.of()));
     }
 
-    /** The same with this attribute set, at its place or at the end. */
+    /** Returns a copy with the attribute set. An existing attribute keeps its position; a new one is appended. */
     public Element with(String attribute, String value) {
         Map<String, String> changed = new LinkedHashMap<>(attributes);
         changed.put(attribute, value);
         return new Element(name, changed, children, line);
     }
 
-    /** The same with the attributes of another, which win over its own. */
+    /** Returns a copy with the attributes of another element added, overriding those of the same name. */
     public Element withAttributesOf(Element other) {
         Map<String, String> changed = new LinkedHashMap<>(attributes);
         changed.putAll(other.attributes());
         return new Element(name, changed, children, line);
     }
 
-    /** The same without this attribute. */
+    /** Returns a copy without the attribute. */
     public Element without(String attribute) {
         Map<String, String> changed = new LinkedHashMap<>(attributes);
         changed.remove(attribute);
         return new Element(name, changed, children, line);
     }
 
-    /** The same with other children. */
+    /** Returns a copy with the children replaced. */
     public Element withChildren(List<Element> changed) {
         return new Element(name, attributes, changed, line);
     }
 
-    /** The same with one child more, at the end. */
+    /** Returns a copy with the child appended. */
     public Element withChild(Element added) {
         List<Element> changed = new ArrayList<>(children);
         changed.add(added);
         return withChildren(changed);
     }
 
-    /** The same without the children that match. */
+    /** Returns a copy without the matching children. */
     public Element withoutChildren(Predicate<Element> unwanted) {
         List<Element> changed = new ArrayList<>(children);
         changed.removeIf(unwanted);
         return changed.size() == children.size() ? this : withChildren(changed);
     }
 
-    /**
-     * The same with the first child that matches replaced by what the function makes of it; where
-     * none matches, the one given is changed and added at the end.
-     */
+    /** Returns a copy in which {@code change} is applied to the first matching child. If none matches, it is applied to {@code otherwise} and the result is appended. */
     public Element withChanged(
             Predicate<Element> wanted, Element otherwise, UnaryOperator<Element> change) {
         List<Element> changed = new ArrayList<>(children);

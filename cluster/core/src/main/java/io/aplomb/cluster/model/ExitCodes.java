@@ -1,10 +1,10 @@
 package io.aplomb.cluster.model;
 
-/** What agents answer, in the words of Pacemaker's tools. */
+/** Descriptions of resource agent exit codes, as Pacemaker's tools print them. */
 public final class ExitCodes {
     private ExitCodes() {}
 
-    /** OCF Resource Agent API 1.1, section 3.5, and the codes that Pacemaker adds. */
+    /** Returns the description of an exit code. Covers OCF Resource Agent API 1.1, section 3.5, and the codes that Pacemaker adds. */
     public static String meaning(int rc) {
         return switch (rc) {
             case 0 -> "ok";

@@ -7,22 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What the properties of a cluster say of leases, beats, stopping and watchdogs: the times on which
- * it rests that nothing runs twice. docs/safety.md tells what follows from each.
- *
- * @param leaseMs {@code lease-time}: how long a voter's voice counts, in milliseconds
- * @param marginMs {@code lease-margin}: what is waited beyond the end of a lease, in milliseconds
- * @param beatMs {@code beat-interval}: between two beats on a link, in milliseconds
- * @param silenceMs {@code beat-silence}: after which a node counts as lost, in milliseconds
- * @param stopMarginMs {@code stop-margin}: how long the guard may take to stop everything, in
- *     milliseconds
- * @param selfFencing {@code self-fencing}: what the guard does after that
- * @param watchdogDevice {@code watchdog-device}; empty for none
- * @param watchdogS {@code watchdog-timeout}: after which it acts, in seconds
- * @param gone {@code stonith-watchdog-timeout}: after which a lost node counts as reset by its
- *     watchdog, in milliseconds; empty where watchdogs are not relied on
- */
+/** Immutable lease, heartbeat, self-fencing and watchdog settings, read from the cluster properties. The guarantee that no resource runs twice depends on these times; docs/safety.md explains the effect of each. @param leaseMs {@code lease-time}: how long a voter's lease grant is valid @param marginMs {@code lease-margin}: extra wait after a lease expires @param beatMs {@code beat-interval}: time between two heartbeats on a link @param silenceMs {@code beat-silence}: time without a heartbeat after which a node is considered lost @param stopMarginMs {@code stop-margin}: time the lease watchdog has to stop all resources @param selfFencing {@code self-fencing}: what the lease watchdog does when that time is exceeded @param watchdogDevice {@code watchdog-device}; empty for none @param watchdogS {@code watchdog-timeout}: timeout of the watchdog device, in seconds @param gone {@code stonith-watchdog-timeout}: time after which a lost node is assumed to have been reset by its watchdog device; empty if the cluster does not rely on watchdog devices */
 public record SafetySettings(
         int leaseMs,
         int marginMs,
@@ -34,41 +19,35 @@ public record SafetySettings(
         int watchdogS,
         Optional<Long> gone) {
 
-    /** What a node does that cannot stop in time what it may not run. */
+    /** Action of a node that fails to stop its resources in time. */
     public enum SelfFencing {
-        /** Goes on trying. */
+        /** Keeps trying to stop them. */
         NONE,
-        /** Resets itself. */
+        /** Resets the machine. */
         RESET,
-        /** Switches itself off. */
+        /** Powers the machine off. */
         OFF
     }
 
-    /**
-     * Settings, and what is wrong with the words they were read from.
-     *
-     * @param settings with the default for each word that cannot be, and all defaults where words
-     *     do not go together
-     * @param problems one sentence each, for people; empty where all is well
-     */
+    /** Parsed settings and the errors found in the properties. @param settings the settings, with the default in place of each invalid value, and all default lease and heartbeat times if those conflict with each other @param problems one message per error; empty if the properties are valid */
     public record Reading(SafetySettings settings, List<String> problems) {
-        /** Keeps a copy. */
+        /** Copies the list. */
         public Reading {
             problems = List.copyOf(problems);
         }
     }
 
-    /** Where nothing is said. */
+    /** The settings that apply when no property is set. */
     public static final SafetySettings DEFAULT =
             new SafetySettings(300, 50, 50, 200, 20_000, SelfFencing.NONE, "", 5, Optional.empty());
 
-    /** The longest {@code lease-time}, in milliseconds. */
+    /** Maximum {@code lease-time}, in milliseconds. */
     public static final int LONGEST_LEASE_MS = 30_000;
 
-    /** After which a lost node counts as reset by its watchdog; Pacemaker's name. */
+    /** Pacemaker's property for the time after which a lost node is assumed to have been reset by its watchdog device. */
     public static final String WATCHDOG_GONE = "stonith-watchdog-timeout";
 
-    /** The names of the properties that are read here. */
+    /** Names of the properties that this type reads. */
     public static final Set<String> NAMES =
             Set.of(
                     "lease-time",
@@ -85,23 +64,16 @@ public record SafetySettings(
     private static final int MINUTE_MS = 60_000;
     private static final int HOUR_MS = 3_600_000;
 
-    /** Fewer beats in the silence, and one that is lost makes a node suspect. */
+    /** Minimum heartbeats per {@code beat-silence}. With fewer, one lost heartbeat makes a node suspect. */
     private static final int BEATS_IN_SILENCE = 3;
 
-    /**
-     * A voice is asked for by one beat and given by the next, so that it is up to two beats old
-     * when it arrives; one beat more may be lost, and the next one has to come in time.
-     */
+    /** Minimum heartbeats per lease. One heartbeat requests a grant and the next returns it, so a grant is up to two intervals old on arrival. One more heartbeat may be lost, and the next must still arrive in time. */
     private static final int BEATS_IN_LEASE = 4;
 
-    /** Rates of two clocks that differ by that part of the lease are allowed for by the margin. */
+    /** The margin must be at least the lease time divided by this, to tolerate differing clock rates. */
     private static final int CLOCKS = 100;
 
-    /**
-     * Those of a cluster information base, or of its configuration.
-     *
-     * @param tree {@code cib} or {@code configuration}
-     */
+    /** Reads the settings from a CIB or from its configuration section. @param tree a {@code cib} or {@code configuration} element */
     public static Reading of(Element tree) {
         Element configuration = tree.is("cib") ? tree.childOrEmpty("configuration") : tree;
         Map<String, String> properties = new LinkedHashMap<>();
@@ -114,7 +86,7 @@ public record SafetySettings(
         return of(properties);
     }
 
-    /** Those of properties by name; of others nothing is taken. */
+    /** Reads the settings from properties by name, ignoring unrelated properties. */
     public static Reading of(Map<String, String> properties) {
         Reader in = new Reader(properties);
         SafetySettings read =
@@ -140,7 +112,7 @@ public record SafetySettings(
         return new Reading(in.problems.isEmpty() ? whole : in.rest(whole), in.problems);
     }
 
-    /** What does not go together. */
+    /** Adds a message for each pair of conflicting times. */
     private void times(List<String> problems) {
         if (silenceMs < BEATS_IN_SILENCE * beatMs) {
             problems.add(
@@ -155,13 +127,13 @@ public record SafetySettings(
         if (leaseMs < silenceMs) {
             problems.add(
                     ("lease-time (%s) must not be shorter than beat-silence (%s), or nodes"
-                                    + " stop their resources before anybody takes them over")
+ + " stop their resources before another node takes them over")
                             .formatted(Spans.text(leaseMs), Spans.text(silenceMs)));
         }
         if (marginMs < leaseMs / CLOCKS) {
             problems.add(
-                    ("lease-margin (%s) must be at least a hundredth of lease-time (%s), for"
-                                    + " clocks do not run alike")
+                    ("lease-margin (%s) must be at least a hundredth of lease-time (%s),"
+ + " to allow for clock drift")
                             .formatted(Spans.text(marginMs), Spans.text(leaseMs)));
         }
     }
@@ -179,12 +151,12 @@ public record SafetySettings(
                 time);
     }
 
-    /** How long a node that may run nothing any more may run something all the same, in ms. */
+    /** Returns how long a resource may still be running on a node after its lease expired, in milliseconds. */
     public long overdueMs() {
         return stopMarginMs + (long) watchdogS * SECOND_MS;
     }
 
-    /** One set of words. */
+    /** Parses one set of properties and collects the errors. */
     private static final class Reader {
         private final Map<String, String> properties;
         private final List<String> problems = new ArrayList<>();
@@ -243,7 +215,7 @@ public record SafetySettings(
             return "";
         }
 
-        /** Below zero stands for as long as it takes, and as the watchdog again. */
+        /** Parses {@code stonith-watchdog-timeout}. A negative value selects the minimum safe time plus one more watchdog timeout. */
         Optional<Long> gone(SafetySettings read) {
             String word = word(WATCHDOG_GONE);
             boolean automatic = word.matches("-\\d+[a-z]*");
@@ -269,8 +241,9 @@ public record SafetySettings(
             }
             if (ms.get() <= read.overdueMs()) {
                 problems.add(
-                        ("%s (%s) must be longer than stop-margin and watchdog-timeout together"
-                                        + " (%s): so long may a node that is cut off run something")
+                        ("%s (%s) must be longer than stop-margin and watchdog-timeout"
+ + " together (%s): an isolated node may keep running resources for that"
+ + " long")
                                 .formatted(
                                         WATCHDOG_GONE,
                                         Spans.text(ms.get()),
@@ -280,7 +253,7 @@ public record SafetySettings(
             return ms;
         }
 
-        /** Times that do not go together are none. */
+        /** Resets the lease and heartbeat times to their defaults if they conflict. */
         SafetySettings rest(SafetySettings read) {
             List<String> clashes = new ArrayList<>();
             read.times(clashes);

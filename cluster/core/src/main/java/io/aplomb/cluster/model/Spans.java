@@ -4,10 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Spans of time as people write them in properties: {@code 300ms}, {@code 5} (seconds), {@code
- * 2min}.
- */
+/** Parser and formatter for durations in cluster properties: {@code 300ms}, {@code 5} (seconds), {@code 2min}. */
 final class Spans {
 
     private static final Pattern SPAN =
@@ -18,7 +15,7 @@ final class Spans {
 
     private Spans() {}
 
-    /** Milliseconds; empty where the text is no span. */
+    /** Parses a duration into milliseconds; empty if the text is invalid. */
     static Optional<Long> ms(String text) {
         Matcher span = SPAN.matcher(text);
         if (!span.matches()) {
@@ -35,7 +32,7 @@ final class Spans {
         return Optional.of(Long.parseLong(span.group(1)) * of);
     }
 
-    /** The shortest text of a span. */
+    /** Formats a duration in the largest unit that represents it exactly. */
     static String text(long ms) {
         if (ms % HOUR_MS == 0) {
             return ms / HOUR_MS + "h";

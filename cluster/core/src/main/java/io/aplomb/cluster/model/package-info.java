@@ -1,4 +1,4 @@
-/** The cluster information base as a tree: the form in which clusters exchange their state. */
+/** The cluster information base (CIB) as an immutable tree: the form in which cluster configuration and status are exchanged. */
 @NullMarked
 package io.aplomb.cluster.model;
 

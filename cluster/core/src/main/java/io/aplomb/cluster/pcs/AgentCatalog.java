@@ -2,26 +2,19 @@ package io.aplomb.cluster.pcs;
 
 import java.util.List;
 
-/**
- * The resource and fence agents that can be had. What implements it may run programs; it is asked
- * on the thread that runs the command.
- */
+/** Source of the available resource and fence agents. Implementations may run external programs; they are called on the thread that runs the command. */
 public interface AgentCatalog {
 
-    /** What asking for one agent gave. */
+    /** The result of looking up an agent. */
     sealed interface Lookup {}
 
-    /** There is such an agent. */
+    /** The agent exists. */
     record Found(AgentMetadata metadata) implements Lookup {}
 
-    /**
-     * There is none, or what it says of itself cannot be used.
-     *
-     * @param reason without a full stop, such as {@code No such file or directory}
-     */
+    /** The agent does not exist, or its metadata is unusable. @param reason without a final period, such as {@code No such file or directory} */
     record Absent(String reason) implements Lookup {}
 
-    /** A catalogue without any agent. */
+    /** Returns an empty catalog. */
     static AgentCatalog none() {
         return new AgentCatalog() {
             @Override
@@ -36,17 +29,9 @@ public interface AgentCatalog {
         };
     }
 
-    /**
-     * The metadata of an agent.
-     *
-     * @param name in full: {@code ocf:heartbeat:IPaddr2}, {@code systemd:sshd}, {@code
-     *     stonith:fence_virsh}
-     */
+    /** Looks up an agent's metadata. @param name the full name: {@code ocf:heartbeat:IPaddr2}, {@code systemd:sshd}, {@code stonith:fence_virsh} */
     Lookup lookup(String name);
 
-    /**
-     * The full names of all agents: {@code ocf:}, {@code systemd:}, {@code service:}, {@code lsb:},
-     * {@code aplomb:}, {@code stonith:}.
-     */
+    /** Returns the full names of all agents: {@code ocf:}, {@code systemd:}, {@code service:}, {@code lsb:}, {@code aplomb:}, {@code stonith:}. */
     List<String> names();
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code pcs resource list, describe, standards, providers, agents}. */
+/** Implements {@code pcs resource list, describe, standards, providers, agents}. */
 final class AgentCommands {
 
     private AgentCommands() {}
@@ -125,7 +125,7 @@ final class AgentCommands {
         return describe(name, call);
     }
 
-    /** The text of an agent, of a fence agent too. */
+    /** Prints the description of a resource or fence agent. */
     static PcsAnswer describe(AgentName name, Call call) {
         return switch (call.agents().lookup(name.full())) {
             case AgentCatalog.Found found ->

@@ -6,16 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What an agent says of itself.
- *
- * @param name in full, such as {@code ocf:heartbeat:IPaddr2}
- * @param version of the description's format: {@code 1.0} or {@code 1.1}
- * @param shortDescription one line, may be empty
- * @param longDescription lines, may be empty
- * @param parameters in the agent's order
- * @param actions in the agent's order
- */
+/** The metadata of a resource or fence agent. Immutable. @param name the full name, such as {@code ocf:heartbeat:IPaddr2} @param version the metadata format version: {@code 1.0} or {@code 1.1} @param shortDescription one line; may be empty @param longDescription may be empty @param parameters in the agent's order @param actions in the agent's order */
 public record AgentMetadata(
         String name,
         String version,
@@ -24,24 +15,13 @@ public record AgentMetadata(
         List<Parameter> parameters,
         List<Action> actions) {
 
-    /** Keeps unmodifiable copies. */
+    /** Copies the lists. */
     public AgentMetadata {
         parameters = List.copyOf(parameters);
         actions = List.copyOf(actions);
     }
 
-    /**
-     * One parameter.
-     *
-     * @param defaultValue empty also where the agent names none
-     * @param type {@code string}, {@code boolean}, {@code integer}, {@code select} ...
-     * @param choices the values of a select, else empty
-     * @param advanced not for everyday use: shown on demand only
-     * @param deprecatedBy names of what to use instead
-     * @param deprecation why, may be empty
-     * @param uniqueGroup parameters of one group together are unique among resources of the type;
-     *     empty where it is of none. One that is unique alone is in {@link #ALONE} and its name.
-     */
+    /** An agent parameter. @param defaultValue empty if the agent specifies none @param type {@code string}, {@code boolean}, {@code integer}, {@code select} ... @param choices the values of a select; otherwise empty @param advanced whether it is shown only on request @param deprecatedBy the names of its replacements @param deprecation the reason for the deprecation; may be empty @param uniqueGroup the group of parameters whose combined values must be unique among resources of this type; empty for none. For an individually unique parameter, {@link #ALONE} followed by its name */
     public record Parameter(
             String name,
             String shortDescription,
@@ -56,40 +36,35 @@ public record AgentMetadata(
             String deprecation,
             String uniqueGroup) {
 
-        /** How the group of a parameter begins that is unique alone. */
+        /** Prefix of the group name of an individually unique parameter. */
         public static final String ALONE = "__pcs_unique_group_";
 
-        /** Keeps unmodifiable copies. */
+        /** Copies the lists. */
         public Parameter {
             choices = List.copyOf(choices);
             deprecatedBy = List.copyOf(deprecatedBy);
         }
     }
 
-    /**
-     * One action.
-     *
-     * @param attributes {@code interval}, {@code timeout}, {@code role}, {@code depth}, {@code
-     *     start-delay} ... as far as the agent names them
-     */
+    /** An agent action. @param attributes those that the agent specifies, such as {@code interval}, {@code timeout}, {@code role}, {@code depth} and {@code start-delay} */
     public record Action(String name, Map<String, String> attributes) {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the attributes. */
         public Action {
             attributes = Map.copyOf(attributes);
         }
     }
 
-    /** Its parameter of this name. */
+    /** Returns the parameter with the given name. */
     public Optional<Parameter> parameter(String wanted) {
         return parameters.stream().filter(parameter -> parameter.name().equals(wanted)).findFirst();
     }
 
-    /** Whether it has an action of this name. */
+    /** Returns whether the agent has an action with the given name. */
     public boolean hasAction(String wanted) {
         return actions.stream().anyMatch(action -> action.name().equals(wanted));
     }
 
-    /** Names of parameters by the group in which they are unique. */
+    /** Returns the parameter names of each uniqueness group. */
     Map<String, List<String>> uniqueGroups() {
         Map<String, List<String>> groups = new LinkedHashMap<>();
         for (Parameter parameter : parameters) {

@@ -16,21 +16,16 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the description of an agent: the XML that its action {@code meta-data} prints.
- *
- * <p>Source: OCF Resource Agent API 1.0 and 1.1, "Metadata"; the API of fence agents has the same
- * form.
- */
+/** Parser for agent metadata: the XML that the {@code meta-data} action prints. <p>Source: OCF Resource Agent API 1.0 and 1.1, "Metadata". Fence agents use the same format. */
 public final class AgentMetadataReader {
 
-    /** The largest agents describe themselves in some 100 000 characters. */
+    /** The largest real metadata has about 100,000 characters. */
     private static final int MAX_CHARS = 4_000_000;
 
-    /** Real ones are four deep. */
+    /** Real metadata is four levels deep. */
     private static final int MAX_DEPTH = 32;
 
-    /** What an agent prints cannot be used. */
+    /** Thrown if an agent's metadata is unusable. */
     public static final class BadMetadataException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -74,17 +69,11 @@ public final class AgentMetadataReader {
 
     private AgentMetadataReader() {}
 
-    /**
-     * Reads a description.
-     *
-     * @param name of the agent, in full
-     * @throws BadMetadataException where the text is no description, or one of a version other than
-     *     1.0 and 1.1
-     */
+    /** Parses agent metadata. @param name the agent's full name @throws BadMetadataException if the text is not agent metadata of version 1.0 or 1.1 */
     public static AgentMetadata read(String name, String xml) throws BadMetadataException {
         Node root = tree(xml);
         if (!root.name.equals("resource-agent")) {
-            throw new BadMetadataException("<" + root.name + "> is no description of an agent");
+            throw new BadMetadataException("<" + root.name + "> is not agent metadata");
         }
         String version = root.child("version") == null ? "1.0" : root.text("version");
         if (!version.equals("1.0") && !version.equals("1.1")) {
@@ -130,7 +119,7 @@ public final class AgentMetadataReader {
         return parameters;
     }
 
-    /** Version 1.1. */
+    /** Reads a parameter in the 1.1 format. */
     private static AgentMetadata.Parameter parameter(Node node, @Nullable Node deprecated)
             throws BadMetadataException {
         List<String> replacedBy = new ArrayList<>();
@@ -149,7 +138,7 @@ public final class AgentMetadataReader {
                 node.attribute("unique-group"));
     }
 
-    /** Version 1.0. */
+    /** Reads a parameter in the 1.0 format. */
     private static AgentMetadata.Parameter parameter(Node node, Set<String> replacedBy)
             throws BadMetadataException {
         return parameter(
@@ -214,7 +203,7 @@ public final class AgentMetadataReader {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         try {
-            // agents written in shell begin with an empty line, which XML does not allow
+            // Shell agents print a leading empty line, which XML does not allow.
             XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(xml.strip()));
             try {
                 return tree(reader);
@@ -255,7 +244,7 @@ public final class AgentMetadataReader {
                     }
                 }
                 default -> {
-                    // comments, the document type
+                    // Comments and the document type.
                 }
             }
         }

@@ -9,14 +9,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The name of an agent.
- *
- * @param provider empty for every standard but {@code ocf}
- */
+/** The parsed name of an agent. @param provider empty for every standard except {@code ocf} */
 record AgentName(String standard, String provider, String type) {
 
-    /** With the agents that are part of this program. */
+    /** Includes {@code aplomb}, for the built-in agents. */
     private static final Set<String> STANDARDS =
             Set.of(
                     "aplomb",
@@ -29,12 +25,12 @@ record AgentName(String standard, String provider, String type) {
                     "systemd",
                     "upstart");
 
-    /** The instance of a unit may have colons. */
+    /** The instance part of a systemd unit name may contain colons. */
     private static final Pattern UNIT_INSTANCE = Pattern.compile("(systemd|service):([^:@]+@.*)");
 
     private static final Pattern NAME = Pattern.compile("([^:]+):(?:([^:]+):)?([^:]+)");
 
-    /** The agent of a primitive. */
+    /** Returns the agent of a primitive. */
     static AgentName of(Element primitive) {
         return new AgentName(
                 primitive.attribute("class", ""),
@@ -42,12 +38,12 @@ record AgentName(String standard, String provider, String type) {
                 primitive.attribute("type", ""));
     }
 
-    /** A full name taken apart. */
+    /** Parses a full name. */
     static AgentName parse(String name) {
         return tryParse(name).orElseThrow(() -> InvalidCommand.because(invalid(name)));
     }
 
-    /** The agents of a catalogue; a file whose name makes no name of an agent is none. */
+    /** Returns the agents of a catalog, skipping invalid names. */
     static List<AgentName> all(AgentCatalog agents) {
         List<AgentName> all = new ArrayList<>();
         agents.names().forEach(name -> tryParse(name).ifPresent(all::add));
@@ -77,12 +73,7 @@ record AgentName(String standard, String provider, String type) {
                 + " resource standards' and 'pcs resource providers'.";
     }
 
-    /**
-     * The agent that a short name means, whatever its case; a note says which. One that is built in
-     * only where there is no other, so that a short name means what it means to pcs.
-     *
-     * @throws InvalidCommand where there is none, or more than one
-     */
+    /** Resolves a short name case-insensitively and reports the choice. A built-in agent is chosen only if no other matches, so that short names mean the same as in pcs. @throws InvalidCommand if no agent or several agents match */
     static AgentName guess(String type, AgentCatalog agents, Reports reports) {
         List<String> found = named(type, agents, false);
         if (found.isEmpty()) {
@@ -115,7 +106,7 @@ record AgentName(String standard, String provider, String type) {
         return found;
     }
 
-    /** As {@code standard:provider:type} or {@code standard:type}. */
+    /** Returns {@code standard:provider:type} or {@code standard:type}. */
     String full() {
         return standard + ":" + (provider.isEmpty() ? "" : provider + ":") + type;
     }

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks the parameters of a resource against what its agent says of itself. */
+/** Validates a resource's parameters against its agent's metadata. */
 final class AgentParameters {
 
-    /** Every agent of these providers can trace what it does. */
+    /** All agents of these providers support tracing. */
     private static final Set<String> TRACING_PROVIDERS = Set.of("heartbeat", "pacemaker");
 
     private static final List<AgentMetadata.Parameter> TRACING =
@@ -23,10 +23,10 @@ final class AgentParameters {
                             "trace_ra",
                             "integer",
                             "0",
-                            "Set to 1 to have the agent write down what it does (much output)"),
-                    tracing("trace_file", "string", "", "The file for what trace_ra writes down"));
+                            "Set to 1 to turn on tracing of the agent (produces a lot of output)"),
+                    tracing("trace_file", "string", "", "Path of the file that trace_ra writes to"));
 
-    /** Of a fence agent, where it has an error of its own. */
+    /** The fence agent parameter that has its own deprecation error. */
     private static final String ACTION = "action";
 
     private final AgentName name;
@@ -41,7 +41,7 @@ final class AgentParameters {
         this.type = name.isStonith() ? "stonith" : "resource";
     }
 
-    /** An agent's metadata with the parameters that it has without naming them. */
+    /** Returns an agent's metadata with the parameters that it supports implicitly. */
     static AgentMetadata complete(AgentName name, AgentMetadata agent) {
         if (name.isStonith()) {
             return StonithMetadata.of(agent);
@@ -81,7 +81,7 @@ final class AgentParameters {
                 "");
     }
 
-    /** Checks those of a new resource. */
+    /** Validates the parameters of a new resource. */
     void checkNew(Map<String, String> given, CibEdit cib) {
         Validation.notEmpty(given, reports);
         checkNames(given.keySet());
@@ -103,12 +103,7 @@ final class AgentParameters {
         }
     }
 
-    /**
-     * Checks changes.
-     *
-     * @param given an empty value takes one away
-     * @param current what the resource has
-     */
+    /** Validates changes to a resource's parameters. @param given the changes; an empty value removes a parameter @param current the current parameters */
     void checkChanged(
             Map<String, String> given, Map<String, String> current, CibEdit cib, String resource) {
         Set<String> added = new TreeSet<>(given.keySet());
@@ -141,12 +136,7 @@ final class AgentParameters {
         }
     }
 
-    /**
-     * Reports required parameters that are not there. One that takes the place of a deprecated one
-     * may also be given under the old name.
-     *
-     * @param only those that touch these names; empty for all
-     */
+    /** Reports missing required parameters. A parameter that replaces a deprecated one may also be set under the old name. @param only restricts the check to these names; empty for all */
     private void checkRequired(Collection<String> given, Collection<String> only) {
         Map<String, Set<String>> oldNames = oldNames();
         List<String> plain = new ArrayList<>();
@@ -169,7 +159,7 @@ final class AgentParameters {
         Validation.missingNames(given, plain, type).forEach(reports::forceable);
     }
 
-    /** All names, older ones of older ones too, that a parameter had before. */
+    /** Returns all former names of each parameter, transitively. */
     private Map<String, Set<String>> oldNames() {
         Map<String, Set<String>> direct = new HashMap<>();
         for (AgentMetadata.Parameter parameter : agent.parameters()) {

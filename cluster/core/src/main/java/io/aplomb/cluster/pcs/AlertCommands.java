@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code pcs alert}: whom the cluster tells what happens. Beside the paths of scripts there are
- * ways of ours ({@link AlertWays}).
- */
+/** Implements {@code pcs alert}. An alert's path is a script or a built-in transport ({@link AlertWays}). */
 final class AlertCommands implements CommandSet {
 
     private static final String SECTION = "alerts";
@@ -63,7 +60,7 @@ final class AlertCommands implements CommandSet {
         return ROUTER.run(call);
     }
 
-    /** What a command gives: {@code [MAIN...] [options ...] [meta ...]}. */
+    /** The parsed arguments: {@code [MAIN...] [options ...] [meta ...]}. */
     private record Given(
             Map<String, String> main, Map<String, String> options, Map<String, String> meta) {
 
@@ -110,7 +107,7 @@ final class AlertCommands implements CommandSet {
         return call.done();
     }
 
-    /** Only a script may have options of any name: what ours do not know has no effect. */
+    /** Rejects an unknown built-in transport or option, which would have no effect. Only scripts accept arbitrary options. */
     private static void requireKnown(String path, Given given) {
         Optional<String> way = AlertWays.of(path);
         if (way.isEmpty()) {
@@ -152,7 +149,7 @@ final class AlertCommands implements CommandSet {
         cib.book(id);
     }
 
-    /** Options first, meta attributes in front of them, recipients behind. */
+    /** Sets the options, then the meta attributes, which are placed before them. Recipients come last. */
     private static Element withPairs(Element owner, Given given, CibEdit cib) {
         Element changed = Pairs.update(owner, Pairs.INSTANCE, given.options(), cib);
         return Pairs.update(changed, Pairs.META, given.meta(), cib);
@@ -179,7 +176,7 @@ final class AlertCommands implements CommandSet {
         return call.done();
     }
 
-    /** Only what is given changes; what is given empty goes. */
+    /** Updates the description if one is supplied. An empty one removes it. */
     private static Element described(Element owner, Given given) {
         if (!given.main().containsKey(DESCRIPTION)) {
             return owner;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Alerts as pcs tells them. */
+/** Formats alerts as pcs does. */
 final class AlertText {
 
     private AlertText() {}
@@ -28,7 +28,7 @@ final class AlertText {
         return cib.section("alerts").children("alert");
     }
 
-    /** All, under their heading. */
+    /** Returns the lines of all alerts, with a heading. */
     static List<String> lines(CibEdit cib) {
         List<String> lines = new ArrayList<>(List.of("Alerts:"));
         if (alerts(cib).isEmpty()) {

@@ -3,14 +3,14 @@ package io.aplomb.cluster.pcs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Containers are not managed. */
+/** Rejects bundle commands, because Aplomb does not manage containers. */
 final class Bundles {
 
     static final String REFUSAL =
-            "bundles are not supported: run the container as a systemd unit (a Quadlet file of"
-                    + " podman makes one) and create a resource 'systemd:NAME', or use the agent"
-                    + " ocf:heartbeat:podman or ocf:heartbeat:docker, cloned where there are to be"
-                    + " several";
+            "bundles are not supported: run the container as a systemd unit (for"
+ + " example from a podman Quadlet file) and create a resource"
+ + " 'systemd:NAME', or use the agent ocf:heartbeat:podman or"
+ + " ocf:heartbeat:docker, cloned if you need several";
 
     private Bundles() {}
 

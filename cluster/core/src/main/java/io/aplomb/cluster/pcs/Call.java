@@ -3,27 +3,19 @@ package io.aplomb.cluster.pcs;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 
-/**
- * One command being carried out.
- *
- * @param request as it came
- * @param words what is left of them, without options
- * @param options all of the command line
- * @param reports what is said on the standard error
- * @param cib the working copy
- */
+/** The context of one command invocation. @param request the original request @param words the remaining positional arguments @param options all options of the command line @param reports the messages for standard error @param cib the working copy of the CIB */
 record Call(PcsRequest request, List<String> words, Options options, Reports reports, CibEdit cib) {
 
     Call {
         words = List.copyOf(words);
     }
 
-    /** The same without its first words. */
+    /** Returns a copy without the arguments before the index. */
     Call from(int index) {
         return new Call(request, words.subList(index, words.size()), options, reports, cib);
     }
 
-    /** A word; the syntax is shown where there is none. */
+    /** Returns an argument, or fails with the usage text if it is missing. */
     String word(int index) {
         if (index >= words.size()) {
             throw InvalidCommand.usage();
@@ -31,14 +23,14 @@ record Call(PcsRequest request, List<String> words, Options options, Reports rep
         return words.get(index);
     }
 
-    /** Shows the syntax where there are fewer or more words. */
+    /** Fails with the usage text unless the number of arguments is in the range. */
     void expectWords(int atLeast, int atMost) {
         if (words.size() < atLeast || words.size() > atMost) {
             throw InvalidCommand.usage();
         }
     }
 
-    /** Whether it is a command of {@code pcs stonith}. */
+    /** Returns whether this is a {@code pcs stonith} command. */
     boolean isOfStonith() {
         return Options.parse(request.words()).words().getFirst().equals("stonith");
     }
@@ -47,12 +39,12 @@ record Call(PcsRequest request, List<String> words, Options options, Reports rep
         return request.agents();
     }
 
-    /** The base as the command has changed it; nothing to do where it is as it was. */
+    /** Returns the result with the modified CIB, or one that changes nothing if the CIB is unmodified. */
     PcsAnswer done() {
         return done("");
     }
 
-    /** The same, with a text for the standard output. */
+    /** Like {@link #done()}, with text for standard output. */
     PcsAnswer done(String output) {
         Element root = soundRoot();
         return root.equals(request.cib())
@@ -60,11 +52,7 @@ record Call(PcsRequest request, List<String> words, Options options, Reports rep
                 : new PcsAnswer.Changed(root, output, reports.lines());
     }
 
-    /**
-     * The base as the command has changed it.
-     *
-     * @throws InvalidCommand where something names what is there no more
-     */
+    /** Returns the modified CIB. @throws InvalidCommand if the command left a dangling reference */
     Element soundRoot() {
         References.requireSound(request.cib(), cib);
         return cib.root();

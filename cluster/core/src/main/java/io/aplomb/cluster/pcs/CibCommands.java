@@ -9,7 +9,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.Map;
 import java.util.Optional;
 
-/** The commands of {@code pcs cluster} on the base itself. */
+/** Implements the {@code pcs cluster} commands that operate on the CIB itself. */
 final class CibCommands {
 
     private static final String SCOPE = "scope";
@@ -95,7 +95,7 @@ final class CibCommands {
                 : new PcsAnswer.Changed(upgraded, "", call.reports().lines());
     }
 
-    /** {@code verify [--full]}: whether the base is sound. */
+    /** {@code verify [--full]}: validates the CIB. */
     static PcsAnswer verify(Call call) {
         call.options().only("-f", "--full");
         call.expectWords(0, 0);

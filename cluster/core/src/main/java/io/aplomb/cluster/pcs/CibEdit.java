@@ -12,21 +12,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/**
- * One command's working copy of a base. The trees themselves are immutable; this holds which one is
- * the current. Elements are named by their id, so that an element found before a change and the
- * tree after it do not get mixed up.
- *
- * <p>The status section is never searched nor changed: it may name resources that are no more.
- *
- * <p>One command, one thread.
- */
+/** One command's working copy of the CIB. The trees are immutable; this class holds the current one. Elements are addressed by id, so that an element found before a change is not confused with the tree after it. <p>The status section is neither searched nor changed, because it may name deleted resources. <p>Not thread-safe. */
 final class CibEdit {
 
     private static final String CONFIGURATION = "configuration";
     private static final String STATUS = "status";
 
-    /** Their ids name something else. */
+    /** Elements whose id refers to something else. */
     private static final Set<String> REFERENCES =
             Set.of("acl_target", "role", "obj_ref", "resource_ref");
 
@@ -37,17 +29,17 @@ final class CibEdit {
         this.root = root;
     }
 
-    /** The tree as it is now. */
+    /** Returns the current tree. */
     Element root() {
         return root;
     }
 
-    /** A section of the configuration, such as {@code resources}; empty where it is not there. */
+    /** Returns a configuration section, such as {@code resources}, or an empty element if it is absent. */
     Element section(String name) {
         return root.childOrEmpty(CONFIGURATION).childOrEmpty(name);
     }
 
-    /** Changes a section; one that is not there is added behind the others. */
+    /** Changes a section, appending it if it is absent. */
     void changeSection(String name, UnaryOperator<Element> change) {
         root =
                 root.withChanged(
@@ -60,7 +52,7 @@ final class CibEdit {
                                         change));
     }
 
-    /** Takes a section away. */
+    /** Removes a section. */
     void removeSection(String name) {
         root =
                 root.withChanged(
@@ -69,24 +61,24 @@ final class CibEdit {
                         configuration -> configuration.withoutChildren(child -> child.is(name)));
     }
 
-    /** Adds an element at the end of a section. */
+    /** Appends an element to a section. */
     void add(String section, Element added) {
         changeSection(section, element -> element.withChild(added));
     }
 
-    /** The element with this id, wherever it stands. */
+    /** Returns the element with the given id, at any depth. */
     Optional<Element> find(String id) {
         return first(root.childOrEmpty(CONFIGURATION), element -> isIdentifiedBy(element, id));
     }
 
-    /** The element with this id, if it is of one of these names. */
+    /** Returns the element with the given id, if it has one of the given names. */
     Optional<Element> find(String id, Set<String> names) {
         return first(
                 root.childOrEmpty(CONFIGURATION),
                 element -> names.contains(element.name()) && element.id().equals(id));
     }
 
-    /** All elements of the configuration that match, in the order of the text. */
+    /** Returns all matching configuration elements, in document order. */
     List<Element> all(Predicate<Element> wanted) {
         List<Element> found = new ArrayList<>();
         each(
@@ -99,7 +91,7 @@ final class CibEdit {
         return found;
     }
 
-    /** The element around the one with this id; empty where there is no such element. */
+    /** Returns the parent of the element with the given id, or empty if there is no such element. */
     Optional<Element> parentOf(String id) {
         return first(
                 root.childOrEmpty(CONFIGURATION),
@@ -107,37 +99,32 @@ final class CibEdit {
                         element.children().stream().anyMatch(child -> isIdentifiedBy(child, id)));
     }
 
-    /** Changes the element with this id. */
+    /** Changes the element with the given id. */
     void change(String id, UnaryOperator<Element> change) {
         replace(id, element -> List.of(change.apply(element)));
     }
 
-    /** Takes the element with this id away. */
+    /** Removes the element with the given id. */
     void remove(String id) {
         replace(id, element -> List.of());
     }
 
-    /** Puts any number of elements in the place of the one with this id. */
+    /** Replaces the element with the given id by any number of elements. */
     void replace(String id, Function<Element, List<Element>> change) {
         root = replaced(root, element -> isIdentifiedBy(element, id), change);
     }
 
-    /** Takes all elements of the configuration away that match. */
+    /** Removes all matching configuration elements. */
     void removeAll(Predicate<Element> unwanted) {
         root = replaced(root, unwanted, element -> List.of());
     }
 
-    /** Whether an element has this id; the name of a guest node is one too. */
+    /** Returns whether the id is in use, by an element or as the name of a guest node. */
     boolean exists(String id) {
         return find(id).isPresent();
     }
 
-    /**
-     * An id that nothing has, and that no later call gives: the one proposed, or that with the
-     * first free number behind a dash.
-     *
-     * @param proposed characters an id cannot have are left out
-     */
+    /** Reserves and returns an unused id: the proposed one, with a dash and the first free number appended if necessary. @param proposed characters that are invalid in an id are dropped */
     String newId(String proposed) {
         String base = Ids.sanitized(proposed);
         String id = base;
@@ -148,7 +135,7 @@ final class CibEdit {
         return id;
     }
 
-    /** Keeps an id from being given by {@link #newId}. */
+    /** Reserves an id, so that {@link #newId} does not return it. */
     void book(String id) {
         booked.add(id);
     }
@@ -157,14 +144,14 @@ final class CibEdit {
         return booked.contains(id);
     }
 
-    /** Whether the id of an element is its own; those of nodes are names of another kind. */
+    /** Returns whether an element has a unique id of its own. Node ids are in a separate namespace. */
     static boolean isIdentified(Element element) {
         return !element.id().isEmpty()
                 && !element.is("node")
                 && !REFERENCES.contains(element.name());
     }
 
-    /** How many elements have this id of their own. */
+    /** Returns the number of elements that have this id as their own. */
     int countOf(String id) {
         return all(element -> isIdentified(element) && element.id().equals(id)).size();
     }

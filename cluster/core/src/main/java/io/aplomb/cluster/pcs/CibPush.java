@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What {@code cluster cib-push} makes of a base and one from a file. */
+/** Merges a CIB from a file into the current CIB, for {@code cluster cib-push}. */
 public final class CibPush {
 
-    /** The parts of a base that can be had and pushed alone. */
+    /** The sections that can be read and pushed individually. */
     static final Set<String> SCOPES =
             Set.of(
                     "acls",
@@ -30,27 +30,19 @@ public final class CibPush {
 
     private CibPush() {}
 
-    /** What became of it. */
+    /** The outcome of a push. */
     public sealed interface Result {}
 
-    /** The base is to become this one; the status section is that of the base. */
+    /** The new CIB. Its status section is that of the current CIB. */
     public record Pushed(Element cib) implements Result {}
 
-    /** It is not done; the reason without {@code Error: }. */
+    /** The push was refused. The reason has no {@code Error: } prefix. */
     public record Refused(String reason) implements Result {}
 
-    /** There is nothing to do; said to the person. */
+    /** There is nothing to push. The note is shown to the user. */
     public record Same(String note) implements Result {}
 
-    /**
-     * Brings a base from a file in.
-     *
-     * @param current the base of the cluster
-     * @param pushed from the file
-     * @param scope the part of it that counts, empty for the whole
-     * @param original what the pushed one was made of: then only what differs between the two is
-     *     brought in, so that what others have changed meanwhile stays
-     */
+    /** Applies a pushed CIB. @param current the cluster's CIB @param pushed the CIB from the file @param scope the section to push; empty for all @param original the CIB from which the pushed one was derived. If present, only the differences are applied, which preserves concurrent changes */
     public static Result apply(
             Element current, Element pushed, String scope, Optional<Element> original) {
         if (original.isPresent()) {
@@ -79,7 +71,7 @@ public final class CibPush {
                 .orElseGet(() -> new Refused("unable to push cib\nno configuration in it"));
     }
 
-    /** A part of a base. */
+    /** Returns a section of a CIB. */
     static Optional<Element> part(Element cib, String scope) {
         return scope.equals(CONFIGURATION)
                 ? cib.child(CONFIGURATION)
@@ -97,7 +89,7 @@ public final class CibPush {
                         configuration.withChanged(child -> child.is(scope), part, any -> part));
     }
 
-    /** By the numbers in the order in which Pacemaker compares them. */
+    /** Compares the version numbers, in the same order as Pacemaker. */
     private static boolean isOlder(Element pushed, Element current) {
         for (String number : List.of("admin_epoch", "epoch", "num_updates")) {
             int order = Long.compare(number(pushed, number), number(current, number));
@@ -122,7 +114,7 @@ public final class CibPush {
                 : new Pushed(withPart(current, CONFIGURATION, merged));
     }
 
-    /** Places in a text say nothing about a tree. */
+    /** Clears the line numbers, which must not affect comparison. */
     private static Element withoutLines(Element element) {
         return new Element(
                 element.name(),
@@ -131,7 +123,7 @@ public final class CibPush {
                 0);
     }
 
-    /** What is there now, with what changed between two others. */
+    /** Applies the difference between {@code before} and {@code after} to the current element. */
     private static Element merged(Element now, Element before, Element after) {
         Map<String, String> attributes = new LinkedHashMap<>(now.attributes());
         before.attributes()
@@ -175,7 +167,7 @@ public final class CibPush {
         return isMoved(was, will) ? inOrder(children, List.copyOf(will.keySet())) : children;
     }
 
-    /** Whether those that were there and will be stand in another order. */
+    /** Returns whether the children common to both versions changed their order. */
     private static boolean isMoved(Map<String, Element> was, Map<String, Element> will) {
         List<String> before = new ArrayList<>(was.keySet());
         before.retainAll(will.keySet());
@@ -184,7 +176,7 @@ public final class CibPush {
         return !before.equals(after);
     }
 
-    /** In the order of the keys; what has none of them stays behind. */
+    /** Sorts children by the order of the keys; those with other keys come last. */
     private static List<Element> inOrder(List<Element> children, List<String> keys) {
         Map<String, Element> rest = byKey(Element.of("", Map.of()).withChildren(children));
         List<Element> ordered = new ArrayList<>();
@@ -198,7 +190,7 @@ public final class CibPush {
         return ordered;
     }
 
-    /** Children by name and id; those of one name without ids are numbered. */
+    /** Indexes the children by name and id. Children with the same name and no id are numbered. */
     private static Map<String, Element> byKey(Element element) {
         Map<String, Element> byKey = new LinkedHashMap<>();
         for (Element child : element.children()) {

@@ -8,17 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code pcs resource clone, promotable, unclone}. */
+/** Implements {@code pcs resource clone, promotable, unclone}. */
 final class CloneCommands {
 
     private static final Set<String> MEMBERS = Set.of("primitive", "group");
     private static final String PROMOTABLE = "promotable";
 
-    /**
-     * What is behind the resource.
-     *
-     * @param id of the clone; empty where it is to be found
-     */
+    /** The arguments after the resource id. @param id the clone id; empty to generate one */
     private record Parts(String id, Map<String, String> meta) {}
 
     private CloneCommands() {}
@@ -106,12 +102,12 @@ final class CloneCommands {
         return new Parts(id, meta);
     }
 
-    /** The options of a clone that is there already. */
+    /** Parses the options for an existing clone. */
     static Map<String, String> options(List<String> words) {
         return parse(words, false).meta();
     }
 
-    /** Ends the command where the agents of a resource cannot do what a clone of it asks. */
+    /** Aborts the command if the resource's agents do not support the requested clone options. */
     static void checkOptions(Element member, Map<String, String> meta, Call call) {
         int before = call.reports().lines().size();
         String group = member.is("group") ? " in group '" + member.id() + "'" : "";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code pcs cluster}. */
+/** Implements {@code pcs cluster}. */
 final class ClusterCommands implements CommandSet {
 
     private static final String EDIT =
@@ -15,15 +15,17 @@ final class ClusterCommands implements CommandSet {
     private static final String REPORT =
             "use 'aplomb status --full', 'aplomb config history' and the journal of each node";
     private static final String KEYS =
-            "the nodes have certificates of the cluster's own authority, made by 'aplomb cluster"
-                    + " setup'; there are no other keys";
+            "the nodes use certificates from the cluster's own certificate"
+ + " authority, created by 'aplomb cluster setup'; there are no other"
+ + " keys";
     private static final String COROSYNC =
             "there is no corosync.conf; 'aplomb cluster config' shows name, nodes and addresses";
     private static final String REMOTE =
             "a small machine can be a full node or a witness: 'aplomb cluster node add', 'aplomb"
                     + " quorum witness add'";
     private static final String OUTSIDE =
-            "a node joins by itself: 'aplomb cluster node add NAME' on a node of the cluster";
+            "run 'aplomb cluster node add NAME' on a node of the cluster; the new"
+ + " node then joins automatically";
 
     private static final Router ROUTER =
             new Router(
@@ -84,12 +86,12 @@ final class ClusterCommands implements CommandSet {
         return ROUTER.run(call);
     }
 
-    /** What is asked of a cluster. */
+    /** Returns a result that delegates the request to the cluster. */
     static PcsAnswer order(ClusterOrder order, Call call) {
         return call.delegated(new RuntimeRequest.OfCluster(order));
     }
 
-    /** Refuses a command that has no meaning here, with what to do instead. */
+    /** Rejects a command that does not apply to Aplomb, with a hint at the alternative. */
     static PcsAnswer refused(Call call, String instead) {
         List<String> lines = new ArrayList<>(call.reports().lines());
         String words = String.join(" ", call.request().words());
@@ -98,7 +100,7 @@ final class ClusterCommands implements CommandSet {
         return new PcsAnswer.Refused(lines);
     }
 
-    /** How long to wait, where that is asked for; there need not be a cluster yet. */
+    /** Returns the {@code --wait} timeout in seconds, if requested. Does not require a running cluster. */
     static Optional<Long> wait(Call call) {
         Optional<String> given = call.options().value("--wait");
         if (given.isEmpty()) {
@@ -116,13 +118,13 @@ final class ClusterCommands implements CommandSet {
                                                         .formatted(given.get()))));
     }
 
-    /** {@code cluster auth [NODE...] [-u USER] [-p PASSWORD]}, of pcs 0.9 with names of nodes. */
+    /** {@code cluster auth [NODE...] [-u USER] [-p PASSWORD]}; node names are pcs 0.9 syntax. */
     private static PcsAnswer auth(Call call) {
         call.options().only("--request-timeout", "-u", "-p", "--force", "--local");
         if (!call.words().isEmpty()) {
             call.reports()
                     .deprecation(
-                            "'cluster auth' is of pcs 0.9, read as 'host auth %s'."
+                            "'cluster auth' is pcs 0.9 syntax, read as 'host auth %s'."
                                     .formatted(String.join(" ", call.words())));
         }
         return HostCommands.authenticate(call);
@@ -176,11 +178,11 @@ final class ClusterCommands implements CommandSet {
                 call);
     }
 
-    /** {@code standby} and {@code unstandby} as pcs 0.9 had them. */
+    /** {@code standby} and {@code unstandby} in pcs 0.9 syntax. */
     private static PcsAnswer oldNode(String word, boolean on, Call call) {
         call.reports()
                 .deprecation(
-                        "'cluster %s' is of pcs 0.9, read as 'node %s %s'."
+                        "'cluster %s' is pcs 0.9 syntax, read as 'node %s %s'."
                                 .formatted(word, word, String.join(" ", call.words()))
                                 .replace(" '.", "'."));
         return NodeCommands.state(call, "standby", on);
@@ -190,7 +192,7 @@ final class ClusterCommands implements CommandSet {
         call.options().only("--output-format", "--corosync_conf");
         if (!call.words().isEmpty() && !call.word(0).equals("show")) {
             return refused(
-                    call, "time-outs and keys of the nodes' links are those of Aplomb's own");
+                    call, "Aplomb manages the timeouts and keys of the links between nodes itself");
         }
         return order(
                 new ClusterOrder.Show(
@@ -266,7 +268,7 @@ final class ClusterCommands implements CommandSet {
         if (options < 0) {
             return Words.pairs(words);
         }
-        call.reports().warning("options of a link are for Corosync and have no effect");
+        call.reports().warning("link options apply to Corosync and have no effect");
         return Words.pairs(words.subList(0, options));
     }
 

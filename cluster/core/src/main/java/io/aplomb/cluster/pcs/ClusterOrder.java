@@ -6,45 +6,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What a command asks of the cluster as such, or of the machines it consists of: nothing that a
- * changed base can say. The words are checked, names of nodes are not, for there may be no cluster
- * yet.
- */
+/** A request to the cluster or its machines that cannot be expressed as a CIB change. The syntax has been validated, but node names have not, because the cluster may not exist yet. Immutable. */
 public sealed interface ClusterOrder {
 
-    /**
-     * A machine.
-     *
-     * @param name of the node
-     * @param addresses one for each network, in their order; empty where the name is the address
-     */
+    /** A machine. @param name the node name @param addresses one per network, in order; empty if the name is the address */
     record Host(String name, List<String> addresses) {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public Host {
             addresses = List.copyOf(addresses);
         }
     }
 
-    /**
-     * Which nodes are meant: all, those named, or with no name the node where the command was
-     * given.
-     */
+    /** The target nodes: all, the named ones, or the local node if none is named. */
     record Scope(boolean all, List<String> nodes) {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public Scope {
             nodes = List.copyOf(nodes);
         }
     }
 
-    /**
-     * {@code cluster setup}: makes a cluster of these machines.
-     *
-     * @param start whether to start it at once
-     * @param enable whether it starts with the machines
-     * @param waitSeconds how long to wait for the start, 0 without limit; empty for not at all
-     * @param force whether to go on over machines that belong to a cluster already
-     */
+    /** {@code cluster setup}: creates a cluster from these machines. @param start whether to start it immediately @param enable whether to start it at boot @param waitSeconds how long to wait for the start; 0 for no limit, empty for no wait @param force whether to proceed if a machine already belongs to a cluster */
     record Setup(
             String cluster,
             List<Host> hosts,
@@ -53,63 +34,52 @@ public sealed interface ClusterOrder {
             Optional<Long> waitSeconds,
             boolean force)
             implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public Setup {
             hosts = List.copyOf(hosts);
         }
     }
 
-    /**
-     * {@code host auth}, {@code cluster auth}: makes machines known to each other.
-     *
-     * @param user empty for not given
-     * @param password empty for not given
-     * @param tokenFile the file with a token, empty for not given
-     */
+    /** {@code host auth}, {@code cluster auth}: authenticates machines to each other. @param user empty if not specified @param password empty if not specified @param tokenFile the path of a token file; empty if not specified */
     record Authenticate(List<Host> hosts, String user, String password, String tokenFile)
             implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public Authenticate {
             hosts = List.copyOf(hosts);
         }
 
-        /** Without the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "Authenticate[hosts=" + hosts + ", user=" + user + "]";
         }
     }
 
-    /** {@code host deauth}: forgets machines; all of them where none is named. */
+    /** {@code host deauth}: removes the credentials for the named machines, or for all if none is named. */
     record Deauthenticate(List<String> hosts) implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public Deauthenticate {
             hosts = List.copyOf(hosts);
         }
     }
 
-    /** What is done to nodes as a whole. */
+    /** A node lifecycle action. */
     enum Action {
         /** Starts the node. */
         START,
-        /** Has its resources go elsewhere, then stops it. */
+        /** Moves the node's resources away, then stops it. */
         STOP,
-        /** Has it start with its machine. */
+        /** Makes the node start at boot. */
         ENABLE,
-        /** Has it no longer start with its machine. */
+        /** Stops the node from starting at boot. */
         DISABLE,
-        /** Ends its processes at once. */
+        /** Kills the node's processes immediately. */
         KILL,
-        /** Stops it and removes all it knows of the cluster. */
+        /** Stops the node and deletes its cluster data. */
         DESTROY
     }
 
-    /**
-     * {@code cluster start|stop|enable|disable|kill|destroy}.
-     *
-     * @param waitSeconds as in {@link Setup}
-     * @param force whether to go on where quorum is lost by it
-     */
+    /** {@code cluster start|stop|enable|disable|kill|destroy}. @param waitSeconds as in {@link Setup} @param force whether to proceed even if quorum would be lost */
     record Nodes(Action action, Scope scope, Optional<Long> waitSeconds, boolean force)
             implements ClusterOrder {}
 
@@ -117,66 +87,50 @@ public sealed interface ClusterOrder {
     record AddNode(Host host, boolean start, boolean enable, Optional<Long> waitSeconds)
             implements ClusterOrder {}
 
-    /**
-     * {@code cluster node remove}.
-     *
-     * @param skipOffline whether to go on where one of them does not answer
-     * @param force whether to go on where quorum is lost by it
-     */
+    /** {@code cluster node remove}. @param skipOffline whether to proceed if a node is unreachable @param force whether to proceed even if quorum would be lost */
     record RemoveNodes(List<String> nodes, boolean skipOffline, boolean force)
             implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public RemoveNodes {
             nodes = List.copyOf(nodes);
         }
     }
 
-    /** {@code cluster node clear}: forgets all that is known of a node that is no more. */
+    /** {@code cluster node clear}: deletes all information about a removed node. */
     record ClearNode(String node, boolean force) implements ClusterOrder {}
 
-    /**
-     * {@code cluster link add}: one network more.
-     *
-     * @param addresses of each node in it, by name
-     */
+    /** {@code cluster link add}: adds a network. @param addresses each node's address in it, by node name */
     record AddLink(Map<String, String> addresses) implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public AddLink {
             addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
         }
     }
 
-    /**
-     * {@code cluster link update}: other addresses in a network.
-     *
-     * @param link its number
-     * @param addresses of the nodes that have another one, by name
-     */
+    /** {@code cluster link update}: changes addresses in a network. @param link the network number @param addresses the new addresses, by node name */
     record UpdateLink(int link, Map<String, String> addresses) implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public UpdateLink {
             addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
         }
     }
 
-    /** {@code cluster link remove}: networks by number. */
+    /** {@code cluster link remove}: removes networks by number. */
     record RemoveLinks(List<Integer> links) implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public RemoveLinks {
             links = List.copyOf(links);
         }
     }
 
-    /**
-     * {@code cluster sync}, {@code cluster reload}: has every node take what the cluster agreed.
-     */
+    /** {@code cluster sync}, {@code cluster reload}: makes every node apply the replicated configuration. */
     record Sync() implements ClusterOrder {}
 
-    /** What {@code status} is about. */
+    /** The subject of a {@code status} command. */
     enum Subject {
         /** Everything: {@code status}. */
         ALL,
-        /** Who belongs and who leads: {@code cluster status}, {@code status cluster}. */
+        /** Members and leader: {@code cluster status}, {@code status cluster}. */
         CLUSTER,
         /** {@code status resources}, {@code resource status}. */
         RESOURCES,
@@ -202,104 +156,71 @@ public sealed interface ClusterOrder {
         SETUP
     }
 
-    /**
-     * Prints how something stands.
-     *
-     * @param names of what to show, all where empty
-     * @param full with all details
-     * @param hideInactive without what does not run
-     * @param format {@code text} or {@code json}
-     */
+    /** Prints a status. @param names the items to show; empty for all @param full whether to include all details @param hideInactive whether to omit inactive resources @param format {@code text} or {@code json} */
     record Show(
             Subject subject, List<String> names, boolean full, boolean hideInactive, String format)
             implements ClusterOrder {
-        /** Keeps an unmodifiable copy. */
+        /** Makes an unmodifiable copy. */
         public Show {
             names = List.copyOf(names);
         }
     }
 
-    /**
-     * {@code stonith fence}.
-     *
-     * @param off to leave it off instead of having it start again
-     */
+    /** {@code stonith fence}. @param off whether to power the node off instead of rebooting it */
     record Fence(String node, boolean off) implements ClusterOrder {}
 
-    /**
-     * {@code stonith confirm}: a person has seen that a node is off. Printed afterwards: {@code
-     * Node: NAME confirmed fenced}.
-     */
+    /** {@code stonith confirm}: an operator confirms that a node is off. Prints {@code Node: NAME confirmed fenced}. */
     record ConfirmOff(String node) implements ClusterOrder {}
 
-    /** What is done with the history of fencing. */
+    /** An action on the fencing history. */
     enum HistoryAction {
         /** Prints it. */
         SHOW,
-        /** Forgets it. */
+        /** Clears it. */
         CLEANUP,
-        /** Has all nodes tell theirs. */
+        /** Synchronizes it from all nodes. */
         UPDATE
     }
 
-    /** {@code stonith history}; of all nodes where none is named. */
+    /** {@code stonith history}, for all nodes if none is named. */
     record FencingHistory(HistoryAction action, String node, boolean json)
             implements ClusterOrder {}
 
     /** {@code quorum expected-votes}. */
     record ExpectVotes(int votes) implements ClusterOrder {}
 
-    /** {@code quorum unblock}: goes on without nodes that a person has seen to be off. */
+    /** {@code quorum unblock}: continues without the nodes that an operator has confirmed as off. */
     record Unblock(boolean force) implements ClusterOrder {}
 
-    /** {@code quorum witness add}: a voter that runs no resources. */
+    /** {@code quorum witness add}: adds a voter that runs no resources. */
     record AddWitness(Host host) implements ClusterOrder {}
 
-    /** {@code quorum witness remove}; the only one where none is named. */
+    /** {@code quorum witness remove}: removes the named witness, or the only one if none is named. */
     record RemoveWitness(String name) implements ClusterOrder {}
 
-    /**
-     * {@code cluster cib FILE}, {@code config backup FILE}: writes a text to a file of whoever gave
-     * the command.
-     *
-     * @param file relative to where the command was given; empty for the standard output
-     */
+    /** {@code cluster cib FILE}, {@code config backup FILE}: writes text to a file on the caller's side. @param file relative to the caller's working directory; empty for standard output */
     record WriteFile(String file, String text) implements ClusterOrder {}
 
-    /**
-     * {@code cluster cib-push}: reads a file of whoever gave the command, carries {@link
-     * CibPush#apply} out with it and stores what comes of it; then prints {@code CIB updated}.
-     *
-     * @param file with the new base
-     * @param scope the part of it that counts, empty for the whole
-     * @param original the file with what the new one was made of: only what differs is carried
-     *     over; empty for the whole
-     * @param waitSeconds as in {@link Setup}
-     */
+    /** {@code cluster cib-push}: reads a file on the caller's side, applies it with {@link CibPush#apply}, stores the result and prints {@code CIB updated}. @param file the file with the new CIB @param scope the section to push; empty for all @param original the file from which the new CIB was derived, to apply only the differences; empty for none @param waitSeconds as in {@link Setup} */
     record PushCib(String file, String scope, String original, Optional<Long> waitSeconds)
             implements ClusterOrder {}
 
-    /** {@code config restore}: takes the base of a backup. */
+    /** {@code config restore}: restores the CIB from a backup. */
     record RestoreConfiguration(String file) implements ClusterOrder {}
 
-    /** What is done with one of the configurations that the cluster had. */
+    /** An action on the configuration history. */
     enum CheckpointAction {
-        /** Tells which there are. */
+        /** Lists the checkpoints. */
         LIST,
-        /** Prints one as {@code config} prints the current one. */
+        /** Prints a checkpoint in the format of {@code config}. */
         VIEW,
-        /** Makes one the current one. */
+        /** Makes a checkpoint the current configuration. */
         RESTORE,
-        /** Prints what differs between two. */
+        /** Prints the differences between two checkpoints. */
         DIFF
     }
 
-    /**
-     * {@code config checkpoint}.
-     *
-     * @param first a number, or {@code live} for the current configuration; empty for a list
-     * @param second for a difference, else empty
-     */
+    /** {@code config checkpoint}. @param first a checkpoint number, or {@code live} for the current configuration; empty for a list @param second the second checkpoint of a diff; otherwise empty */
     record Checkpoint(CheckpointAction action, String first, String second)
             implements ClusterOrder {}
 }

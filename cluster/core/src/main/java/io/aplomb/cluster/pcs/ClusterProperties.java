@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The properties that a cluster has, from {@code properties.txt}. */
+/** The definitions of the cluster properties, loaded from {@code properties.txt}. */
 final class ClusterProperties {
 
     private static final String FILE = "properties.txt";
@@ -19,14 +19,7 @@ final class ClusterProperties {
 
     private ClusterProperties() {}
 
-    /**
-     * One property.
-     *
-     * @param choices of a select, else empty
-     * @param readOnly whether the cluster alone sets it
-     * @param advanced whether it is for people who know why
-     * @param kept whether it has no effect here
-     */
+    /** The definition of one property. @param choices the values of a select; otherwise empty @param readOnly whether only the cluster sets it @param advanced whether it is for expert use @param kept whether it is accepted for compatibility but has no effect in Aplomb */
     record Property(
             String name,
             String type,
@@ -37,7 +30,7 @@ final class ClusterProperties {
             boolean kept,
             String description) {
 
-        /** What a message offers where a value cannot be; empty where the value can. */
+        /** Returns a description of the allowed values if the value is invalid, otherwise the empty string. */
         String use(String value) {
             boolean sound =
                     switch (type) {
@@ -63,19 +56,19 @@ final class ClusterProperties {
         }
     }
 
-    /** All, by name. */
+    /** Returns all properties by name. */
     static Map<String, Property> all() {
         return ALL;
     }
 
-    /** The names that a person may set. */
+    /** Returns the names that a user may set. */
     static Set<String> settable() {
         Set<String> names = new TreeSet<>();
         ALL.values().stream().filter(one -> !one.readOnly()).forEach(one -> names.add(one.name()));
         return names;
     }
 
-    /** What each is where it is not set, as {@code --defaults} lists them. */
+    /** Returns the default values, as {@code --defaults} lists them. */
     static Map<String, String> defaults() {
         Map<String, String> defaults = new TreeMap<>();
         ALL.values().forEach(one -> defaults.put(one.name(), one.standard()));

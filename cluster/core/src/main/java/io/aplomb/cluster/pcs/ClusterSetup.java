@@ -7,13 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * {@code pcs cluster setup} in both forms: {@code setup NAME n1 [addr=...] n2 ...} since 0.10, and
- * {@code setup --name NAME n1[,ADDRESS] n2 ...} of 0.9.
- */
+/** Implements {@code pcs cluster setup} in both syntaxes: {@code setup NAME n1 [addr=...] n2 ...} since pcs 0.10, and {@code setup --name NAME n1[,ADDRESS] n2 ...} in 0.9. */
 final class ClusterSetup {
 
-    /** As many nodes as a cluster can have. */
+    /** The maximum number of nodes in a cluster. */
     static final int MAX_NODES = 16;
 
     private static final Set<String> KEYWORDS = Set.of("transport", "totem", "quorum");
@@ -63,7 +60,7 @@ final class ClusterSetup {
         call.expectWords(1, Integer.MAX_VALUE);
         call.reports()
                 .deprecation(
-                        "'--name' is of pcs 0.9, read as 'cluster setup %s %s'."
+                        "'--name' is pcs 0.9 syntax, read as 'cluster setup %s %s'."
                                 .formatted(name, String.join(" ", words)));
         List<ClusterOrder.Host> hosts = new ArrayList<>();
         words.forEach(word -> hosts.add(HostWords.old(word)));
@@ -80,7 +77,7 @@ final class ClusterSetup {
                                                 .formatted(
                                                         keyword,
                                                         String.join(" ", groups.words(keyword)))
-                                        + " always speak TLS with each other");
+                                        + " always communicate over TLS");
             }
         }
         return HostWords.parse(groups.first(), "node name");
@@ -112,7 +109,7 @@ final class ClusterSetup {
             throw InvalidCommand.because("No nodes have been specified");
         }
         if (hosts.size() > MAX_NODES) {
-            throw InvalidCommand.because("a cluster has up to " + MAX_NODES + " nodes");
+            throw InvalidCommand.because("a cluster can have at most " + MAX_NODES + " nodes");
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code pcs constraint colocation}. */
+/** Implements {@code pcs constraint colocation}. */
 final class ColocationCommands {
 
     static final String HEADING = "Colocation Constraints:";
@@ -46,10 +46,10 @@ final class ColocationCommands {
                 "config");
     }
 
-    /** One of the two resources; an empty role where none was given. */
+    /** One of the two resources. The role is empty if none was specified. */
     private record Side(String role, String resource) {}
 
-    /** {@code [ROLE] A with [ROLE] B [SCORE] [OPTIONS]}, and without {@code with} as in pcs 0.9. */
+    /** {@code [ROLE] A with [ROLE] B [SCORE] [OPTIONS]}, or without {@code with} as in pcs 0.9. */
     private static PcsAnswer add(Call call) {
         call.options().only("-f", "--force");
         List<String> words = new ArrayList<>(call.words());
@@ -62,7 +62,7 @@ final class ColocationCommands {
             first = side(words, call);
             call.reports()
                     .deprecation(
-                            "The form without 'with' is that of pcs 0.9, read as '%s with %s'."
+                            "The form without 'with' is pcs 0.9 syntax, read as '%s with %s'."
                                     .formatted(first.resource(), String.join(" ", words)));
         }
         if (words.contains(WITH)) {
@@ -75,7 +75,7 @@ final class ColocationCommands {
         return add(first, second, words, call);
     }
 
-    /** Takes what stands before {@code with}, and that word, from the front. */
+    /** Consumes the arguments up to and including {@code with}. */
     private static Side before(List<String> words, Call call) {
         boolean withRole = words.get(2).equals(WITH);
         if (!withRole && !words.get(1).equals(WITH)) {
@@ -87,7 +87,7 @@ final class ColocationCommands {
         return side;
     }
 
-    /** Takes a resource, and its role where there is one, from the front. */
+    /** Consumes a resource and its optional role. */
     private static Side side(List<String> words, Call call) {
         if (words.isEmpty()) {
             throw InvalidCommand.usage();
@@ -174,7 +174,7 @@ final class ColocationCommands {
                         Roles.capitalized(colocation.attribute("with-rsc-role", STARTED)), today));
     }
 
-    /** Takes away what keeps two resources together or apart, whichever was named first. */
+    /** Removes the colocations between two resources, in either direction. */
     private static PcsAnswer delete(Call call) {
         call.options().only("-f");
         call.expectWords(2, Integer.MAX_VALUE);

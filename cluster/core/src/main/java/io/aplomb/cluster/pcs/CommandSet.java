@@ -1,14 +1,9 @@
 package io.aplomb.cluster.pcs;
 
-/** One command, or several that begin with the same word. */
+/** A command, or a family of commands with a common first argument. */
 @FunctionalInterface
 interface CommandSet {
 
-    /**
-     * Carries a command out.
-     *
-     * @param call its words without those that led here
-     * @throws InvalidCommand where it is not done
-     */
+    /** Runs the command. @param call the invocation, without the arguments that selected this command @throws InvalidCommand if the command fails */
     PcsAnswer run(Call call);
 }

@@ -5,7 +5,7 @@ import io.aplomb.cluster.pcs.ClusterOrder.CheckpointAction;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code pcs config}: the whole configuration, its backups and its history. */
+/** Implements {@code pcs config}: the whole configuration, its backups and its history. */
 final class ConfigCommands implements CommandSet {
 
     private static final String LIVE = "live";
@@ -40,7 +40,7 @@ final class ConfigCommands implements CommandSet {
         return ROUTER.run(call);
     }
 
-    /** {@code backup [FILE]}: the base as a file, which {@code restore} takes. */
+    /** {@code backup [FILE]}: writes the CIB to a file that {@code restore} accepts. */
     private static PcsAnswer backup(Call call) {
         call.options().only("--force");
         call.expectWords(0, 1);
@@ -56,7 +56,7 @@ final class ConfigCommands implements CommandSet {
         if (call.options().has("--local")) {
             throw InvalidCommand.because(
                     "'--local' has no meaning in Aplomb",
-                    "there is one configuration, which all nodes have");
+                    "all nodes share one configuration");
         }
         return ClusterCommands.order(new ClusterOrder.RestoreConfiguration(call.word(0)), call);
     }

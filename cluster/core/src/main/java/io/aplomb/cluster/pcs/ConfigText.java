@@ -3,7 +3,7 @@ package io.aplomb.cluster.pcs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code pcs config show}: the whole configuration as a text. */
+/** Implements {@code pcs config show}, which prints the whole configuration. */
 final class ConfigText {
 
     private ConfigText() {}

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code pcs constraint}. */
+/** Implements {@code pcs constraint}. */
 final class ConstraintCommands implements CommandSet {
 
     private static final Router ROUTER =
@@ -56,7 +56,7 @@ final class ConstraintCommands implements CommandSet {
         return call.printed(String.join("\n", lines) + "\n");
     }
 
-    /** All constraints but those on locations. */
+    /** Returns the lines of all constraints except location constraints. */
     static List<String> others(boolean ids, CibEdit cib) {
         List<String> lines = new ArrayList<>();
         lines.addAll(ConstraintText.section(OrderCommands.HEADING, OrderCommands.NAME, ids, cib));
@@ -67,7 +67,7 @@ final class ConstraintCommands implements CommandSet {
         return lines;
     }
 
-    /** {@code delete ID...}, of constraints and of rules in them: all of them or none. */
+    /** {@code delete ID...}: deletes constraints or their rules, atomically. */
     private static PcsAnswer delete(Call call) {
         call.options().only("-f");
         call.expectWords(1, Integer.MAX_VALUE);
@@ -99,7 +99,7 @@ final class ConstraintCommands implements CommandSet {
         return false;
     }
 
-    /** {@code ref RESOURCE...}: the constraints that name a resource. */
+    /** {@code ref RESOURCE...}: lists the constraints that refer to a resource. */
     private static PcsAnswer references(Call call) {
         call.options().only("-f");
         call.expectWords(1, Integer.MAX_VALUE);
@@ -117,7 +117,7 @@ final class ConstraintCommands implements CommandSet {
 
     private static final List<String> NAMING = List.of("rsc", "first", "then", "with-rsc");
 
-    /** The ids of constraints that name a resource, or the clone it is in; sets behind. */
+    /** Returns the ids of the constraints that refer to a resource or its clone; those with sets come last. */
     static List<String> references(String resource, CibEdit cib) {
         String named =
                 cib.find(resource, Set.of("primitive"))

@@ -2,12 +2,12 @@ package io.aplomb.cluster.pcs;
 
 import java.util.List;
 
-/** Ids of constraints and rules that the user gives, and those that sets of resources get. */
+/** Validates user-supplied ids of constraints and rules, and generates ids for constraints with sets. */
 final class ConstraintIds {
 
     private ConstraintIds() {}
 
-    /** Refuses an id that cannot be given or is taken, in the words of the older commands. */
+    /** Rejects an invalid or duplicate id, with the message of pcs's older commands. */
     static void requireNew(String id, String description, Call call) {
         requireForm(id, description);
         if (call.cib().exists(id)) {
@@ -16,7 +16,7 @@ final class ConstraintIds {
         }
     }
 
-    /** The same in the words of commands with sets and tickets. */
+    /** Like {@link #requireNew}, with the message of pcs's set and ticket commands. */
     static void requireNewInSet(String id, Call call) {
         requireForm(id, "constraint id");
         if (call.cib().exists(id)) {
@@ -32,7 +32,7 @@ final class ConstraintIds {
         }
     }
 
-    /** An id of the first and last letters of the first three resources, as pcs makes it. */
+    /** Builds an id from the first and last letters of the first three resources, as pcs does. */
     static String proposedForSets(String kind, List<String> resources) {
         StringBuilder letters = new StringBuilder();
         for (String id : resources.subList(0, Math.min(3, resources.size()))) {

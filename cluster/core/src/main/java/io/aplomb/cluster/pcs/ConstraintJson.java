@@ -7,12 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Constraints as {@code pcs constraint --output-format=json} of pcs 0.12 tells them: eight lists,
- * those with sets of resources apart. pcs 0.11 has no such form.
- */
+/** Formats constraints as {@code pcs constraint --output-format=json} of pcs 0.12 does: eight lists, with set constraints separate. pcs 0.11 has no such format. */
 final class ConstraintJson {
-    /** The names of the lists, by those of the elements. */
+    /** The JSON list names, by element name. */
     private static final Map<String, String> LISTS =
             Map.of(
                     "rsc_location", "location",
@@ -22,11 +19,7 @@ final class ConstraintJson {
 
     private ConstraintJson() {}
 
-    /**
-     * Those of some kinds.
-     *
-     * @param kinds names of elements
-     */
+    /** Returns the JSON for the given kinds of constraint. @param kinds the element names */
     static String of(CibEdit cib, List<String> kinds) {
         Map<String, Object> lists = new LinkedHashMap<>();
         for (String kind : kinds) {
@@ -114,7 +107,7 @@ final class ConstraintJson {
         return rules(constraint.childOrEmpty("lifetime").children("rule"));
     }
 
-    /** What rules say is in pcs' own words. */
+    /** Converts rules to JSON, with each rule also in pcs's rule syntax. */
     private static List<Object> rules(List<Element> rules) {
         List<Object> json = new ArrayList<>();
         for (Element rule : rules) {
@@ -129,7 +122,7 @@ final class ConstraintJson {
         return json;
     }
 
-    /** Attributes by their names for programs; null where one is not there. */
+    /** Copies attributes to JSON fields, with null for absent ones. {@code names} is a space-separated list of {@code field=attribute} or plain names. */
     private static void put(Map<String, Object> json, Element element, String names) {
         for (String pair : names.split(" ", -1)) {
             String[] name = pair.split("=", 2);

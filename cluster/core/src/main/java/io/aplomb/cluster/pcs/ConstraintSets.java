@@ -8,18 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Sets of resources: {@code A B [OPTIONS] [set C ... [OPTIONS]] [setoptions OPTIONS]}.
- *
- * @param sets at least one, none empty
- * @param constraintOptions behind {@code setoptions}
- */
+/** Parsed resource sets: {@code A B [OPTIONS] [set C ... [OPTIONS]] [setoptions OPTIONS]}. @param sets at least one, none of them empty @param constraintOptions the options after {@code setoptions} */
 record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOptions) {
 
     private static final String ROLE = "role";
     private static final Set<String> BOOLEANS = Set.of("true", "false");
 
-    /** Pacemaker's schema has all of them for each kind of constraint. */
+    /** Set options. Pacemaker's schema allows all of them for every kind of constraint. */
     private static final Map<String, Set<String>> OPTIONS =
             Map.of(
                     "action",
@@ -31,10 +26,10 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
                     "sequential",
                     BOOLEANS);
 
-    /** One set. */
+    /** One resource set. */
     record ResourceSet(List<String> resources, Map<String, String> options) {}
 
-    /** Takes the words behind {@code set} apart. */
+    /** Parses the arguments after {@code set}. */
     static ConstraintSets parse(Call call) {
         List<List<String>> parts = split(call.words(), "setoptions");
         if (parts.size() > 2) {
@@ -68,12 +63,7 @@ record ConstraintSets(List<ResourceSet> sets, Map<String, String> constraintOpti
         return parts;
     }
 
-    /**
-     * The options of the constraint, with an id.
-     *
-     * @param allowed besides the id
-     * @param kind of constraint, for the id
-     */
+    /** Returns the validated constraint options, including an id. @param allowed the allowed options other than the id @param kind the constraint kind, for generating the id */
     Map<String, String> options(Set<String> allowed, String kind, Call call) {
         Set<String> names = new TreeSet<>(allowed);
         names.add("id");

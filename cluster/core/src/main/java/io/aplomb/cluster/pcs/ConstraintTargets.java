@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Resources as constraints name them. A member of a clone or a bundle is named by the clone or the
- * bundle, unless {@code --force} is given.
- */
+/** Validates the resources that a constraint refers to. For a member of a clone or bundle, the constraint must name the clone or bundle unless {@code --force} is set. */
 final class ConstraintTargets {
 
     private static final Set<String> WHOLES = Set.of("clone", "master", "bundle");
@@ -20,9 +17,7 @@ final class ConstraintTargets {
 
     private ConstraintTargets() {}
 
-    /**
-     * Refuses a resource that a constraint between two cannot name, in the words of pcs for these.
-     */
+    /** Rejects a resource that a plain constraint cannot refer to, with pcs's message for those. */
     static void require(String id, Call call) {
         if (call.cib().find(id, ALL).isEmpty()) {
             throw unknown("Resource '" + id + "' does not exist", id, call);
@@ -40,7 +35,7 @@ final class ConstraintTargets {
         }
     }
 
-    /** The same for a set and for a ticket. Reports a member of a whole that is forced. */
+    /** Like {@link #require}, for sets and tickets. With {@code --force}, a clone or bundle member produces a warning. */
     static void requireInSet(String id, Call call) {
         if (call.cib().find(id, ALL).isEmpty()) {
             throw unknown(missingInSet(id, call.cib()), id, call);
@@ -73,7 +68,7 @@ final class ConstraintTargets {
                 .orElseGet(() -> InvalidCommand.because(reason));
     }
 
-    /** The clone or bundle around a resource; empty for one of those itself. */
+    /** Returns the clone or bundle that contains a resource; empty for a clone or bundle itself. */
     private static Optional<Element> wholeOf(String id, CibEdit cib) {
         if (cib.find(id, PARTS).isEmpty()) {
             return Optional.empty();
@@ -92,7 +87,7 @@ final class ConstraintTargets {
         return whole.is("bundle") ? "bundle" : "clone";
     }
 
-    /** Refuses resources of one group, whose order the group gives. */
+    /** Rejects resources of the same group, because the group already orders them. */
     static void requireNotInOneGroup(List<String> ids, CibEdit cib) {
         List<String> groups = new ArrayList<>();
         for (String id : Set.copyOf(ids)) {

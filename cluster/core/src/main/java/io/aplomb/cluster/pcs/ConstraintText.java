@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Constraints between resources, and on tickets, as pcs tells them: one a line. */
+/** Formats ordering, colocation and ticket constraints as pcs does, one per line. */
 final class ConstraintText {
 
     static final String DUPLICATE =
@@ -28,7 +28,7 @@ final class ConstraintText {
 
     private ConstraintText() {}
 
-    /** All constraints of a kind under their heading. */
+    /** Returns the lines of all constraints of one kind, with a heading. */
     static List<String> section(String heading, String name, boolean ids, CibEdit cib) {
         List<String> lines = new ArrayList<>();
         lines.add(heading);
@@ -47,12 +47,12 @@ final class ConstraintText {
         return lines;
     }
 
-    /** Whether a constraint names its resources itself, not in sets. */
+    /** Returns whether a constraint names its resources directly rather than in sets. */
     static boolean isPlain(Element constraint) {
         return constraint.attribute(constraint.is("rsc_order") ? "first" : "rsc") != null;
     }
 
-    /** One constraint, of any of these kinds. */
+    /** Formats one constraint. */
     static String line(Element constraint, boolean ids) {
         if (!isPlain(constraint)) {
             return withSets(constraint, ids);
@@ -149,12 +149,12 @@ final class ConstraintText {
         return String.join(" ", words);
     }
 
-    /** Roles by their names of today. */
+    /** Returns an attribute value for display, using the current role names. */
     private static String told(String name, String value) {
         return name.endsWith("role") ? Roles.primary(value) : value;
     }
 
-    /** The attributes as {@code name=value}, sorted; the id behind them. */
+    /** Returns the attributes as sorted {@code name=value} tokens, followed by the id. */
     private static List<String> options(Element element, boolean ids) {
         List<String> words = new ArrayList<>();
         new TreeMap<>(element.attributes())

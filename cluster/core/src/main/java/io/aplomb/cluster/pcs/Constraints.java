@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** What the commands of all kinds of constraints have in common. */
+/** Code shared by the commands for all kinds of constraint. */
 final class Constraints {
 
     private static final String REFERENCE = "resource_ref";
@@ -16,7 +16,7 @@ final class Constraints {
 
     private Constraints() {}
 
-    /** {@code config} of one kind. */
+    /** Implements {@code config} for one kind of constraint. */
     static PcsAnswer config(Call call, String heading, String name) {
         call.options().only("-f", "--full", "--output-format");
         call.expectWords(0, 0);
@@ -28,7 +28,7 @@ final class Constraints {
         return call.printed(String.join("\n", lines) + "\n");
     }
 
-    /** A word {@code name=value} whose value is not empty. */
+    /** Parses a {@code name=value} argument with a non-empty value. */
     static Map.Entry<String, String> option(String word) {
         int equals = word.indexOf('=');
         if (equals < 0) {
@@ -44,7 +44,7 @@ final class Constraints {
         return Map.entry(name, word.substring(equals + 1));
     }
 
-    /** Refuses names that the schema does not have. */
+    /** Rejects option names that the schema does not allow. */
     static void requireOptions(Collection<String> given, Collection<String> allowed) {
         List<String> unknown = OptionChecks.unknown(given, allowed);
         if (!unknown.isEmpty()) {
@@ -52,7 +52,7 @@ final class Constraints {
         }
     }
 
-    /** Ends the command with the errors found, which pcs tells without a last line. */
+    /** Aborts the command if errors were found. pcs prints no summary line in this case. */
     static void stop(Reports found) {
         if (found.hasErrors()) {
             throw InvalidCommand.because(
@@ -60,7 +60,7 @@ final class Constraints {
         }
     }
 
-    /** Refuses a constraint between two that says what another one says already, unless forced. */
+    /** Rejects a plain constraint that duplicates an existing one, unless forced. */
     static void refuseDuplicates(Element added, Function<Element, List<String>> sense, Call call) {
         if (call.options().force()) {
             return;
@@ -76,7 +76,7 @@ final class Constraints {
         }
     }
 
-    /** The same for sets and tickets, where pcs says it in other words. */
+    /** Like {@link #refuseDuplicates}, for sets and tickets, where pcs uses a different message. */
     static void reportDuplicates(Element added, Predicate<Element> same, Call call) {
         List<String> found = new ArrayList<>();
         for (Element other : call.cib().section("constraints").children(added.name())) {
@@ -91,13 +91,7 @@ final class Constraints {
         }
     }
 
-    /**
-     * Constraints without a resource: those about it go, sets lose it, and what is left empty by
-     * that goes too.
-     *
-     * @param about whether a constraint names the resource itself
-     * @param withSets whose sets are looked at
-     */
+    /** Removes a resource from the constraints: deletes those that name it, removes it from sets, and deletes whatever becomes empty. @param about matches the constraints that name the resource directly @param withSets matches the constraints whose sets are searched */
     static Element withoutResource(
             Element section,
             String resource,

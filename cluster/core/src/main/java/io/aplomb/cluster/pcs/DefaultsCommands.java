@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code pcs resource defaults} and {@code pcs resource op defaults}. */
+/** Implements {@code pcs resource defaults} and {@code pcs resource op defaults}. */
 final class DefaultsCommands implements CommandSet {
 
-    /** As long as a name may be in an id. */
+    /** The maximum length of a name within a generated id. */
     private static final int MAX_NAME_IN_ID = 20;
 
     private static final String OVERRIDDEN =
@@ -52,7 +52,7 @@ final class DefaultsCommands implements CommandSet {
 
     @Override
     public PcsAnswer run(Call call) {
-        if (!call.words().isEmpty() && call.word(0).contains("=")) { // of pcs 0.9
+        if (!call.words().isEmpty() && call.word(0).contains("=")) { // pcs 0.9 syntax.
             call.reports()
                     .deprecation(
                             "This command is deprecated and will be removed. Please use 'pcs "
@@ -93,7 +93,7 @@ final class DefaultsCommands implements CommandSet {
         return call.done();
     }
 
-    /** The set with pairs changed in their order; more than one of a name become one. */
+    /** Returns the set with the pairs applied in order. Duplicates of a changed name are merged. */
     private static Element changed(Element set, Map<String, String> pairs, CibEdit cib) {
         Element changed = set;
         for (Map.Entry<String, String> pair : pairs.entrySet()) {
@@ -159,7 +159,7 @@ final class DefaultsCommands implements CommandSet {
         return call.done();
     }
 
-    /** Other options than these are refused by force too: the schema would. */
+    /** Rejects unknown options even with {@code --force}, because the schema would reject them. */
     private static void checkOptions(Map<String, String> options, Call call) {
         Reports reports = call.reports();
         Validation.unknownNames(options.keySet(), Set.of("id", "score"), "")
@@ -179,7 +179,7 @@ final class DefaultsCommands implements CommandSet {
         }
     }
 
-    /** The sets of these ids; reports those that are none. */
+    /** Returns the sets with the given ids, and reports ids that are not sets. */
     private List<Element> find(List<String> ids, Call call) {
         List<Element> found = new ArrayList<>();
         for (String id : ids) {
@@ -245,7 +245,7 @@ final class DefaultsCommands implements CommandSet {
         return call.printed(lines.isEmpty() ? "\n" : String.join("\n", lines) + "\n");
     }
 
-    /** As pcs 0.12 has it. */
+    /** Formats the sets as JSON, as pcs 0.12 does. */
     private static String json(List<Element> sets) {
         List<Object> all = new ArrayList<>();
         for (Element set : sets) {
@@ -268,7 +268,7 @@ final class DefaultsCommands implements CommandSet {
         return Json.text(json);
     }
 
-    /** All sets of a section with ids, whether their time is over or not. */
+    /** Returns the lines of all sets in a section, with ids and including expired sets. */
     static List<String> lines(String section, CibEdit cib) {
         List<String> lines = new ArrayList<>();
         for (Element set : cib.section(section).children(Pairs.META)) {

@@ -12,19 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rule of a set of defaults: {@code resource [STANDARD]:[PROVIDER]:[TYPE]}, {@code op NAME
- * [interval=TIME]}, dates, node attributes, joined by {@code and} and {@code or}, which bind
- * equally strong and from the left, and grouped by parentheses. Keywords may be in upper case.
- *
- * <p>A descent without look-ahead: what does not begin a part is given back, so that an error is
- * shown where pcs shows it.
- *
- * <p>Source: pcs(8), resource op defaults set create.
- */
+/** Parser for the rule of a defaults set. Terms are {@code resource [STANDARD]:[PROVIDER]:[TYPE]}, {@code op NAME [interval=TIME]}, dates and node attributes. They are joined by {@code and} and {@code or}, which have equal precedence and associate to the left, and grouped by parentheses. Keywords are case-insensitive. <p>It is a backtracking recursive-descent parser, so that it reports errors at the same position as pcs. <p>Source: pcs(8), resource op defaults set create. */
 final class DefaultsRule {
 
-    /** Real rules have a handful of parts; who writes more parentheses means no rule. */
+    /** Limits recursion. Real rules have only a few terms. */
     private static final int MAX_DEPTH = 50;
 
     private static final Set<String> COMPARISONS = Set.of("eq", "ne", "gte", "gt", "lte", "lt");
@@ -35,9 +26,9 @@ final class DefaultsRule {
     private static final Pattern INTERVAL = Pattern.compile("(?i:interval)=(\\d+[A-Za-z]*)");
     private static final Pattern PART = Pattern.compile("([^\\s()=]+)=([^\\s()]+)");
 
-    /** What a part of a rule is. */
+    /** The kind of a syntax tree node. */
     enum Kind {
-        /** Parts joined by one operator. */
+        /** Terms joined by one operator. */
         RULE,
         /** A condition on resources. */
         RESOURCE,
@@ -47,17 +38,11 @@ final class DefaultsRule {
         ATTRIBUTE,
         /** A condition on the time. */
         DATE,
-        /** A condition on parts of dates. */
+        /** A condition on date fields. */
         DATE_SPECIFICATION
     }
 
-    /**
-     * A part of a rule.
-     *
-     * @param attributes of the element it becomes; {@code boolean-op} of a rule
-     * @param dateParts of a duration or of a date specification, with repetitions
-     * @param children of a rule
-     */
+    /** A node of the syntax tree. @param attributes the attributes of the resulting element; {@code boolean-op} for a rule @param dateParts the fields of a duration or date specification, including duplicates @param children the terms of a rule */
     record Part(
             Kind kind,
             Map<String, String> attributes,
@@ -66,7 +51,7 @@ final class DefaultsRule {
 
     private final String text;
 
-    /** Parts that stand in parentheses. */
+    /** The nodes that were in parentheses. */
     private final Set<Part> grouped = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private int position;
@@ -76,11 +61,7 @@ final class DefaultsRule {
         this.text = text;
     }
 
-    /**
-     * The tree of a text; a rule in any case.
-     *
-     * @throws InvalidCommand where it is none, with the place
-     */
+    /** Parses a rule. The root is always of kind RULE. @throws InvalidCommand with the error position, if the text is invalid */
     static Part parse(String text) {
         DefaultsRule parser = new DefaultsRule(text);
         Part part = parser.expression();
@@ -119,7 +100,7 @@ final class DefaultsRule {
         return matcher.group();
     }
 
-    /** Takes a word if it is one of these, in lower case; empty where it is none. */
+    /** Consumes the next token if it is one of the keywords and returns it in lower case; otherwise returns the empty string. */
     private String takeKeyword(Set<String> keywords) {
         int before = position;
         String word = take(WORD).toLowerCase(Locale.ROOT);
@@ -149,7 +130,7 @@ final class DefaultsRule {
         return null;
     }
 
-    /** The same operator in a row makes one rule; one in parentheses stays as it is. */
+    /** Joins two terms. Repeated uses of one operator are flattened, except across parentheses. */
     private Part joined(Part left, String operator, Part right) {
         List<Part> children = new ArrayList<>();
         if (left.kind() == Kind.RULE
@@ -264,7 +245,7 @@ final class DefaultsRule {
         int before = position;
         String type = takeKeyword(TYPES);
         String value = take(WORD);
-        if (value.isEmpty() && !type.isEmpty()) { // a value that is called as a type
+        if (value.isEmpty() && !type.isEmpty()) { // The value happens to be a type name.
             position = before;
             type = "";
             value = take(WORD);

@@ -13,10 +13,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks the tree of a rule of defaults, and makes elements of it. */
+/** Validates the syntax tree of a defaults rule and converts it to CIB elements. */
 final class DefaultsRuleElements {
 
-    /** What a part of a date specification may be; without limits where it has none. */
+    /** The allowed range of each date specification field; an empty list for no limits. */
     private static final Map<String, List<Integer>> LIMITS = limits();
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:-(\\d{1,9}))?");
@@ -49,11 +49,7 @@ final class DefaultsRuleElements {
         return limits;
     }
 
-    /**
-     * Reports what is wrong with a rule.
-     *
-     * @param ofOperations whether conditions on operations and on node attributes are allowed
-     */
+    /** Reports the errors in a rule. @param ofOperations whether conditions on operations and node attributes are allowed */
     void check(DefaultsRule.Part rule, boolean ofOperations) {
         Set<DefaultsRule.Kind> kinds = new LinkedHashSet<>();
         check(rule, ofOperations, kinds);
@@ -79,7 +75,7 @@ final class DefaultsRuleElements {
                 }
             }
             case RESOURCE, OPERATION -> {
-                // any name may be one
+                // Any name is valid.
             }
         }
     }
@@ -125,7 +121,7 @@ final class DefaultsRuleElements {
         checkNames(part, "duration");
     }
 
-    /** A date that is one; reports one that is none. */
+    /** Returns a date attribute if it is valid, and reports it otherwise. */
     private Optional<String> date(DefaultsRule.Part part, String name) {
         String date = part.attributes().get(name);
         if (date == null) {
@@ -200,11 +196,7 @@ final class DefaultsRuleElements {
         }
     }
 
-    /**
-     * The element of a rule.
-     *
-     * @param owner the id of what it is in
-     */
+    /** Converts a rule to an element. @param owner the id of the parent element */
     Element rule(DefaultsRule.Part rule, String owner) {
         return element(rule, owner).with("score", "INFINITY");
     }

@@ -6,16 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds elements that a command names by their id, and says what is wrong where it cannot. */
+/** Looks up the elements that a command names by id, and reports lookup errors. */
 final class Elements {
 
     private Elements() {}
 
-    /**
-     * The element of this id, if it is of one of these names and stands within a section.
-     *
-     * @param reports gets the reason where it is not there
-     */
+    /** Returns the element with the given id, if it has one of the given names and is in the section. @param reports receives the error otherwise */
     static Optional<Element> find(
             String id, Set<String> names, String section, CibEdit cib, Reports reports) {
         Optional<Element> found = cib.find(id, names);
@@ -43,7 +39,7 @@ final class Elements {
                 .anyMatch(child -> child.equals(wanted) || contains(child, wanted));
     }
 
-    /** Names of elements as people know them: {@code bundle/clone/group/resource}. */
+    /** Returns the user-facing names of element types: {@code bundle/clone/group/resource}. */
     static String kinds(Collection<String> names) {
         Set<String> kinds = new TreeSet<>();
         for (String name : names) {

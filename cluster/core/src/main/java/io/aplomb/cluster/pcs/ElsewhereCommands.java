@@ -1,19 +1,21 @@
 package io.aplomb.cluster.pcs;
 
-/** Words of pcs for what Aplomb does another way: each is refused with that way. */
+/** The pcs commands for features that Aplomb provides differently. Each is rejected with a hint at the alternative. */
 final class ElsewhereCommands {
 
     static final String ADVICE =
-            "tickets are part of the cluster's own state: 'aplomb constraint ticket add' says what"
-                    + " depends on one; a site's recovery is 'aplomb dr'";
+            "tickets are part of the cluster's own state: use 'aplomb constraint"
+ + " ticket add' to make a resource depend on one, and 'aplomb dr' for"
+ + " site recovery";
     private static final String ACL =
-            "whoever may use the node's admin socket may do everything: give access by the mode of"
-                    + " that socket and by sudo";
+            "any user with access to the node's admin socket has full control:"
+ + " restrict access with the permissions of that socket and with sudo";
     private static final String CLIENT =
-            "there is no second daemon with users of its own: the words go to the node over its"
-                    + " admin socket";
+            "there is no second daemon with its own users: commands reach the"
+ + " node over its admin socket";
     private static final String PCSD =
-            "there is no second daemon: certificates are those of the cluster's own authority";
+            "there is no second daemon: certificates come from the cluster's own"
+ + " certificate authority";
     private static final String RECOVERY = "the recovery site is not set up with this command";
 
     private ElsewhereCommands() {}
@@ -39,7 +41,7 @@ final class ElsewhereCommands {
         return ClusterCommands.refused(call, QuorumCommands.WITNESS);
     }
 
-    /** {@code pcsd status}; the others are refused. */
+    /** Implements {@code pcsd status} and rejects the other {@code pcsd} commands. */
     static PcsAnswer daemon(Call call) {
         if (!call.words().isEmpty() && call.word(0).equals("status")) {
             return StatusCommands.daemons(call.from(1));

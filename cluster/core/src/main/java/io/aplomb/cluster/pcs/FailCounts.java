@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** {@code pcs resource failcount}: how often operations failed, from the nodes' attributes. */
+/** Implements {@code pcs resource failcount}, {@code cleanup} and {@code refresh}. Fail counts are read from node attributes. */
 final class FailCounts {
 
-    /** Pacemaker counts up to here and calls it INFINITY. */
+    /** The count that Pacemaker displays as INFINITY. */
     private static final long INFINITY = 1_000_000;
 
     static final Router ROUTER =
@@ -32,7 +32,7 @@ final class FailCounts {
     private record Failure(
             String node, String resource, String operation, String intervalMs, long count) {}
 
-    /** What to show; null for all. */
+    /** Filter for failures. A null component matches everything. */
     private record Filter(
             @Nullable String resource,
             @Nullable String node,
@@ -67,7 +67,7 @@ final class FailCounts {
 
     private FailCounts() {}
 
-    /** The words of cleanup and failcount: a resource, then options. */
+    /** Parses the arguments of cleanup and failcount: an optional resource, then options. */
     private static Filter filter(Call call) {
         List<String> words = call.words();
         boolean named = !words.isEmpty() && !words.getFirst().contains("=");
@@ -82,7 +82,7 @@ final class FailCounts {
                 options.get("interval"));
     }
 
-    /** Of pcs 0.9; forgetting failures is {@code cleanup}. */
+    /** Rejects this pcs 0.9 command, which {@code cleanup} replaced. */
     private static PcsAnswer reset(Call call) {
         throw InvalidCommand.because(
                 "This command has been replaced with 'pcs resource cleanup' and 'pcs resource"
@@ -214,7 +214,7 @@ final class FailCounts {
         }
     }
 
-    /** A name such as {@code web:0#monitor_10000}; failures nobody counted are one. */
+    /** Parses a name such as {@code web:0#monitor_10000}. An unparsable count is taken as 1. */
     private static void add(String node, String name, String count, List<Failure> failures) {
         int hash = name.indexOf('#');
         int underscore = name.lastIndexOf('_');

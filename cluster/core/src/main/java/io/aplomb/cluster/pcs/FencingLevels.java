@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** {@code pcs stonith level}: which devices fence a node, in which order. */
+/** Implements {@code pcs stonith level}, which configures the fencing topology. */
 final class FencingLevels {
 
     private static final String SECTION = "fencing-topology";
@@ -68,7 +68,7 @@ final class FencingLevels {
         return call.done();
     }
 
-    /** Devices in words, and in words with commas as before. */
+    /** Returns the device ids from the arguments, which may also use the deprecated comma separator. */
     private static List<String> devices(List<String> words, Call call) {
         if (words.stream().anyMatch(word -> word.contains(","))) {
             call.reports().deprecation(COMMAS);
@@ -123,7 +123,7 @@ final class FencingLevels {
         }
     }
 
-    /** The levels that match everything given; all where nothing is. */
+    /** Returns the levels that match all non-empty criteria. */
     private static List<Element> find(
             String index, @Nullable FencingTarget target, List<String> devices, CibEdit cib) {
         List<Element> found = new ArrayList<>();
@@ -143,7 +143,7 @@ final class FencingLevels {
         return found;
     }
 
-    /** What levels a command is about. */
+    /** The levels that a command selects. */
     private record Selection(@Nullable FencingTarget target, List<String> devices) {
 
         /** {@code [target TARGET] [stonith DEVICE...]}. */
@@ -233,7 +233,7 @@ final class FencingLevels {
         return text.append("does not exist").toString();
     }
 
-    /** {@code delete LEVEL [target TARGET] [stonith DEVICE...]}, and without the keywords. */
+    /** {@code delete LEVEL [target TARGET] [stonith DEVICE...]}, or the old syntax without keywords. */
     private static PcsAnswer delete(Call call) {
         call.options().only("-f");
         call.expectWords(1, Integer.MAX_VALUE);
@@ -267,7 +267,7 @@ final class FencingLevels {
         return call.done();
     }
 
-    /** The old syntax does not say whether a word is a node or a device: it may be that one. */
+    /** Retries with the target as a device, because the old syntax does not distinguish the two. */
     private static void removeAsDevices(
             String index, FencingTarget target, Selection asTarget, Call call) {
         List<String> devices = new ArrayList<>(List.of(target.value()));
@@ -306,7 +306,7 @@ final class FencingLevels {
         return levels;
     }
 
-    /** All levels by target, without a heading. */
+    /** Returns the lines of all levels, grouped by target, without a heading. */
     static List<String> lines(CibEdit cib) {
         List<String> lines = new ArrayList<>();
         for (String type :

@@ -3,20 +3,14 @@ package io.aplomb.cluster.pcs;
 import io.aplomb.cluster.model.Element;
 import java.util.Set;
 
-/**
- * Whom a fencing level is for.
- *
- * @param type {@code node}, {@code regexp} or {@code attrib}
- * @param value the node, the pattern, or the value of the attribute
- * @param attribute of nodes, empty for the other types
- */
+/** The nodes that a fencing level applies to. @param type {@code node}, {@code regexp} or {@code attrib} @param value the node name, the pattern or the attribute value @param attribute the node attribute's name; empty for the other types */
 record FencingTarget(String type, String value, String attribute) {
 
     static final String NODE = "node";
     static final String PATTERN = "regexp";
     static final String ATTRIBUTE = "attrib";
 
-    /** {@code n1}, {@code node%n1}, {@code regexp%n[12]} or {@code attrib%rack=1}. */
+    /** Parses {@code n1}, {@code node%n1}, {@code regexp%n[12]} or {@code attrib%rack=1}. */
     static FencingTarget parse(String word) {
         TypedWord typed = TypedWord.parse(word, Set.of(NODE, PATTERN, ATTRIBUTE), NODE);
         if (!typed.type().equals(ATTRIBUTE)) {
@@ -33,7 +27,7 @@ record FencingTarget(String type, String value, String attribute) {
         return new FencingTarget(ATTRIBUTE, pair.substring(equals + 1), pair.substring(0, equals));
     }
 
-    /** That of a level; with an empty value where it has none. */
+    /** Returns the target of a level. Its value is empty if the level has none. */
     static FencingTarget of(Element level) {
         if (level.attribute("target") != null) {
             return new FencingTarget(NODE, level.attribute("target", ""), "");
@@ -47,7 +41,7 @@ record FencingTarget(String type, String value, String attribute) {
                 level.attribute("target-attribute", ""));
     }
 
-    /** The level with this target. */
+    /** Returns the level with this target set. */
     Element put(Element level) {
         return switch (type) {
             case NODE -> level.with("target", value);
@@ -56,12 +50,12 @@ record FencingTarget(String type, String value, String attribute) {
         };
     }
 
-    /** What the id of a level is made of. */
+    /** Returns the text used in a level's generated id. */
     String idPart() {
         return type.equals(ATTRIBUTE) ? attribute : value;
     }
 
-    /** As messages name it. */
+    /** Returns the form used in messages. */
     String told() {
         return type.equals(ATTRIBUTE) ? attribute + "=" + value : value;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code pcs resource group}. */
+/** Implements {@code pcs resource group}. */
 final class GroupCommands {
 
     static final Router ROUTER =
@@ -130,7 +130,7 @@ final class GroupCommands {
         }
     }
 
-    /** Other groups that have no member left. */
+    /** Returns the other groups that the move leaves empty. */
     private static List<String> emptied(List<Element> resources, String group, Call call) {
         Set<String> moved = new LinkedHashSet<>();
         Map<String, Element> groups = new LinkedHashMap<>();
@@ -182,11 +182,7 @@ final class GroupCommands {
         return Wait.finish(Wait.of(call), List.of(), RuntimeRequest.Expectation.SETTLED, call);
     }
 
-    /**
-     * Takes resources out of a group.
-     *
-     * @param ids empty for all
-     */
+    /** Removes resources from a group. @param ids the resources; empty for all */
     static void remove(String group, List<String> ids, Call call) {
         CibEdit cib = call.cib();
         Element element =

@@ -12,22 +12,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Where in a group resources are to be put.
- *
- * @param group its id
- * @param neighbour next to which resource, empty for the end
- * @param after behind or in front of it
- */
+/** A position in a group at which to insert resources. @param group the group id @param neighbour the adjacent resource; empty for the end @param after whether to insert after it rather than before */
 record GroupPlace(String group, String neighbour, boolean after) {
 
     private static final Pattern NUMBERED = Pattern.compile(".*?(\\d+)");
 
-    /**
-     * The place that {@code --before} and {@code --after} name.
-     *
-     * @throws InvalidCommand where they name nothing, or the group is none
-     */
+    /** Returns the position that {@code --before} or {@code --after} specifies. @throws InvalidCommand if the adjacent resource does not exist */
     static GroupPlace of(String group, Call call) {
         Options options = call.options();
         String neighbour = options.value("--after").or(() -> options.value("--before")).orElse("");
@@ -43,14 +33,14 @@ record GroupPlace(String group, String neighbour, boolean after) {
         return new GroupPlace(group, neighbour, !options.has("--before"));
     }
 
-    /** Puts resources there that are nowhere; reports what stands against it. */
+    /** Validates and inserts resources that are not currently in the CIB. */
     void insert(List<Element> resources, Call call) {
         check(resources, call);
         call.reports().stopOnErrors();
         insert(resources, call.cib());
     }
 
-    /** Puts resources there that are nowhere. */
+    /** Inserts resources that are not currently in the CIB, without validation. */
     void insert(List<Element> resources, CibEdit cib) {
         if (!cib.exists(group)) {
             cib.add("resources", Element.of("group", Map.of("id", group)));
@@ -70,7 +60,7 @@ record GroupPlace(String group, String neighbour, boolean after) {
         return children;
     }
 
-    /** Reports what stands against putting these there. */
+    /** Reports the errors that prevent inserting the resources here. */
     void check(List<Element> resources, Call call) {
         Optional<Element> found = call.cib().find(group);
         if (found.isPresent() && !found.get().is("group")) {
@@ -125,10 +115,7 @@ record GroupPlace(String group, String neighbour, boolean after) {
         }
     }
 
-    /**
-     * The resource that was probably meant: the only one with the same number at its end, else the
-     * one of the nearest name.
-     */
+    /** Suggests the intended resource: the only one with the same trailing number, or else the one with the most similar name. */
     static Optional<String> meant(String id, CibEdit cib) {
         List<String> ids = new ArrayList<>();
         cib.all(element -> element.is("primitive")).forEach(element -> ids.add(element.id()));

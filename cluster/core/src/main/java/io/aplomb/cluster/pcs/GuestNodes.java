@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Resources that are nodes themselves: remote nodes, and guests with {@code remote-node}. */
+/** Validation of resources that define nodes: remote nodes, and guest nodes with {@code remote-node}. */
 final class GuestNodes {
 
     static final AgentName REMOTE_AGENT = new AgentName("ocf", "pacemaker", "remote");
@@ -14,7 +14,7 @@ final class GuestNodes {
 
     private GuestNodes() {}
 
-    /** Reports what stands against a new resource that would be a node. */
+    /** Reports the errors of a new resource that would define a node. */
     static void checkNew(
             AgentName agent,
             String resource,
@@ -35,11 +35,7 @@ final class GuestNodes {
         reports.stopOnErrors();
     }
 
-    /**
-     * Reports what stands against meta attributes that make a resource a node.
-     *
-     * @param canRemove whether an empty name ends it
-     */
+    /** Reports the errors of meta attributes that make a resource a guest node. @param canRemove whether an empty name removes the guest node */
     static void checkMeta(Map<String, String> meta, boolean canRemove, Call call) {
         String node = meta.get(NAME);
         if (node == null) {
@@ -67,7 +63,7 @@ final class GuestNodes {
         }
     }
 
-    /** Names of these nodes. */
+    /** Returns the names of all remote and guest nodes. */
     static Set<String> names(CibEdit cib) {
         Set<String> names = new HashSet<>();
         for (Element primitive : cib.all(element -> element.is("primitive"))) {

@@ -3,7 +3,7 @@ package io.aplomb.cluster.pcs;
 import java.util.List;
 import java.util.Map;
 
-/** {@code pcs host}: machines that know each other. */
+/** Implements {@code pcs host}, which authenticates machines to each other. */
 final class HostCommands implements CommandSet {
 
     private static final Router ROUTER =
@@ -27,7 +27,7 @@ final class HostCommands implements CommandSet {
         return authenticate(call);
     }
 
-    /** The order for it, from hosts and options. */
+    /** Builds the authentication request from the hosts and options. */
     static PcsAnswer authenticate(Call call) {
         List<ClusterOrder.Host> hosts = HostWords.parse(call.words(), "host name");
         return ClusterCommands.order(

@@ -6,19 +6,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Machines in words: {@code n1 addr=10.0.0.1 addr=10.1.0.1 n2}. */
+/** Parser for host arguments: {@code n1 addr=10.0.0.1 addr=10.1.0.1 n2}. */
 final class HostWords {
 
-    /** As many networks as a node may be in. */
+    /** The maximum number of networks per node. */
     private static final int MAX_ADDRESSES = 8;
 
     private HostWords() {}
 
-    /**
-     * All machines.
-     *
-     * @param what a name is one of, for messages: {@code node name}, {@code host name}
-     */
+    /** Parses a list of hosts. @param what the term for a name in messages: {@code node name} or {@code host name} */
     static List<ClusterOrder.Host> parse(List<String> words, String what) {
         if (words.isEmpty()) {
             return List.of();
@@ -46,7 +42,7 @@ final class HostWords {
         return hosts;
     }
 
-    /** One machine and its options. */
+    /** Parses the options of one host. */
     static ClusterOrder.Host host(String name, List<String> options) {
         List<String> addresses = new ArrayList<>();
         for (String option : options) {
@@ -69,7 +65,7 @@ final class HostWords {
         return new ClusterOrder.Host(name, addresses);
     }
 
-    /** As pcs 0.9 wrote it: {@code n1,10.1.0.1} with the address in the second network. */
+    /** Parses pcs 0.9 syntax: {@code n1,10.1.0.1}, with the address in the second network. */
     static ClusterOrder.Host old(String word) {
         String[] parts = word.split(",", -1);
         return new ClusterOrder.Host(parts[0], parts.length == 1 ? List.of() : List.of(parts));

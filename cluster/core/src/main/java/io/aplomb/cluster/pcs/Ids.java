@@ -1,11 +1,11 @@
 package io.aplomb.cluster.pcs;
 
-/** The form of ids: letters, digits, {@code _ - .}; the first one a letter or {@code _}. */
+/** Validation of ids: letters, digits and {@code _ - .}, starting with a letter or {@code _}. */
 final class Ids {
 
     private Ids() {}
 
-    /** Without the characters an id cannot have. */
+    /** Removes the characters that are invalid in an id. */
     static String sanitized(String proposed) {
         StringBuilder id = new StringBuilder();
         for (int i = 0; i < proposed.length(); i++) {
@@ -17,11 +17,7 @@ final class Ids {
         return id.toString();
     }
 
-    /**
-     * Reports what is wrong with the form of an id.
-     *
-     * @param description what it is the id of, such as {@code resource name}
-     */
+    /** Reports syntax errors in an id. @param description the term for the id in messages, such as {@code resource name} */
     static void check(String id, String description, Reports reports) {
         if (id.isEmpty()) {
             reports.error(description + " cannot be empty");
@@ -38,7 +34,7 @@ final class Ids {
         }
     }
 
-    /** Reports an id that cannot be given to something new. */
+    /** Reports an id that is invalid or already in use, and otherwise reserves it. */
     static void checkNew(String id, String description, CibEdit cib, Reports reports) {
         int before = reports.lines().size();
         check(id, description, reports);

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Intervals and time-outs as pcs compares them: whole seconds. */
+/** Intervals and timeouts as pcs compares them, in whole seconds. */
 final class Interval {
 
     private static final Map<String, Integer> SECONDS =
@@ -15,7 +15,7 @@ final class Interval {
 
     private Interval() {}
 
-    /** Seconds; empty where pcs does not understand it (Pacemaker knows more forms). */
+    /** Parses a duration in seconds; empty for forms that pcs does not accept (Pacemaker accepts more). */
     static OptionalLong seconds(String text) {
         Matcher form = FORM.matcher(text.strip());
         if (!form.matches() || !SECONDS.containsKey(form.group(2))) {
@@ -25,13 +25,13 @@ final class Interval {
                 Long.parseLong(form.group(1)) * SECONDS.getOrDefault(form.group(2), 1));
     }
 
-    /** Seconds, or the text itself where it is not understood: a key to compare with. */
+    /** Returns a comparison key: the seconds, or the text itself if it cannot be parsed. */
     static String key(String text) {
         OptionalLong seconds = seconds(text);
         return seconds.isPresent() ? Long.toString(seconds.getAsLong()) : text;
     }
 
-    /** The interval of an operation that names none. */
+    /** Returns the default interval of an operation. */
     static String standard(String operation) {
         return operation.equals("monitor") ? "60s" : "0s";
     }

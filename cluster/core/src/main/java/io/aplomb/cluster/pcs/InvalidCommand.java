@@ -3,10 +3,7 @@ package io.aplomb.cluster.pcs;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Ends a command that is not done. {@link Router} makes a {@link PcsAnswer.Refused} of it, with
- * what was reported before.
- */
+/** Thrown to abort a command. {@link Router} converts it to a {@link PcsAnswer.Refused}, together with the messages reported earlier. */
 final class InvalidCommand extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -20,42 +17,42 @@ final class InvalidCommand extends RuntimeException {
         this.usage = usage;
     }
 
-    /** The words do not make a command: its syntax is shown. */
+    /** Creates a syntax error that shows the usage text. */
     static InvalidCommand usage() {
         return new InvalidCommand(List.of(), true);
     }
 
-    /** One reason, without {@code Error: }. */
+    /** Creates an error. The reason has no {@code Error: } prefix. */
     static InvalidCommand because(String reason) {
         return new InvalidCommand(List.of("Error: " + reason), false);
     }
 
-    /** One reason, without {@code Error: }, and what to do instead, without {@code Hint: }. */
+    /** Creates an error with a hint. Neither has its {@code Error: } or {@code Hint: } prefix. */
     static InvalidCommand because(String reason, String hint) {
         return new InvalidCommand(List.of("Error: " + reason, "Hint: " + hint), false);
     }
 
-    /** The syntax is shown, and a reason. */
+    /** Creates an error that also shows the usage text. */
     static InvalidCommand usageBecause(String reason) {
         return new InvalidCommand(List.of("Error: " + reason), true);
     }
 
-    /** The same with what to do instead, without {@code Hint: }. */
+    /** Creates an error with a hint that also shows the usage text. */
     static InvalidCommand usageBecause(String reason, String hint) {
         return new InvalidCommand(List.of("Error: " + reason, "Hint: " + hint), true);
     }
 
-    /** The syntax is shown, and what to do instead, without {@code Hint: }. */
+    /** Creates a syntax error that shows the usage text and a hint. */
     static InvalidCommand usageHint(String hint) {
         return new InvalidCommand(List.of("Hint: " + hint), true);
     }
 
-    /** The reasons are among the reports. */
+    /** Creates an exception for errors that have already been reported. */
     static InvalidCommand reported() {
         return new InvalidCommand(List.of(), false);
     }
 
-    /** The same with a line more. */
+    /** Returns a copy with a line appended. */
     InvalidCommand withReport(String line) {
         List<String> more = new ArrayList<>(lines);
         more.add(line);

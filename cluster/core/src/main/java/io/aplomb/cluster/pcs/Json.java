@@ -4,17 +4,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Values as JSON text in one line: maps, lists, texts, numbers, booleans and null. Separators as
- * pcs prints them, {@code ", "} and {@code ": "}.
- *
- * <p>Source: RFC 8259.
- */
+/** Serializes maps, lists, strings, numbers, booleans and null as single-line JSON, with pcs's separators {@code ", "} and {@code ": "}. <p>Source: RFC 8259. */
 public final class Json {
 
     private Json() {}
 
-    /** The text of a value. */
+    /** Returns the JSON text of a value. */
     public static String text(@Nullable Object value) {
         StringBuilder out = new StringBuilder();
         write(value, out);

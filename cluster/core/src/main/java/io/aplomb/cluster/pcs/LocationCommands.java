@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code pcs constraint location}. */
+/** Implements {@code pcs constraint location}. */
 final class LocationCommands implements CommandSet {
 
     private static final String UNCHECKED =
@@ -38,7 +38,7 @@ final class LocationCommands implements CommandSet {
         return call.word(1).equals("rule") ? rule(call) : preferences(call);
     }
 
-    /** The resource, or the pattern of resources, that a constraint is about. */
+    /** The resource or resource pattern that a constraint applies to. */
     private record Subject(String attribute, String value) {
 
         static Subject of(String word) {
@@ -134,7 +134,7 @@ final class LocationCommands implements CommandSet {
         }
     }
 
-    /** A running cluster's nodes are known; those of a file may still come. */
+    /** Returns whether to validate node names. A CIB file may name nodes that do not exist yet. */
     private static boolean isNodeChecked(Call call) {
         if (call.request().live() && !call.options().force()) {
             return true;
@@ -158,7 +158,7 @@ final class LocationCommands implements CommandSet {
         }
     }
 
-    /** Adds a constraint; one of the same id, or about the same resource and node, goes. */
+    /** Adds a constraint, replacing any with the same id or the same resource and node. */
     private static void put(
             String id,
             Subject subject,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Rules in location constraints, and {@code pcs constraint rule}. */
+/** Handles rules in location constraints, and implements {@code pcs constraint rule}. */
 final class LocationRules {
 
     private static final String SCORE = "score";
@@ -60,7 +60,7 @@ final class LocationRules {
         throw InvalidCommand.because("unable to find rule with id: " + id);
     }
 
-    /** The constraint with a rule more, which takes the place of its node and score. */
+    /** Returns the constraint with a rule added and its node and score removed. */
     static Element withRule(Element location, RuleOptions options, Call call) {
         Map<String, String> given = checked(options, call);
         if (options.expression().isEmpty()) {
@@ -87,7 +87,7 @@ final class LocationRules {
         }
     }
 
-    /** The attributes of the rule element. */
+    /** Validates the options and returns the attributes of the rule element. */
     private static Map<String, String> checked(RuleOptions options, Call call) {
         String score = options.value(SCORE);
         String attribute = options.value(SCORE_ATTRIBUTE);
@@ -124,7 +124,7 @@ final class LocationRules {
         return Roles.forCib(capitalized, Schema.hasRolesOfToday(call.cib()));
     }
 
-    /** Refuses a constraint that says what another one says already, unless forced. */
+    /** Rejects a constraint that duplicates an existing one, unless forced. */
     static void refuseDuplicate(Element added, Call call) {
         if (call.options().force()) {
             return;

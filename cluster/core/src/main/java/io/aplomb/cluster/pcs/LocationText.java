@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Location constraints as pcs tells them, by resource or by node. */
+/** Formats location constraints as pcs does, by resource or by node. */
 final class LocationText {
 
     private final boolean ids;
@@ -20,7 +20,7 @@ final class LocationText {
     private final OffsetDateTime now;
     private final List<Element> locations;
 
-    /** What constraints are about: patterns first, then by name. */
+    /** The resource or pattern of a constraint. Patterns sort first, then by name. */
     private record Subject(boolean pattern, String value) {
 
         static final Comparator<Subject> ORDER =
@@ -61,7 +61,7 @@ final class LocationText {
         return call.printed(String.join("\n", lines(call)) + "\n");
     }
 
-    /** The lines of that command. */
+    /** Returns the output lines of {@code constraint location config}. */
     static List<String> lines(Call call) {
         LocationText text =
                 new LocationText(
@@ -78,7 +78,7 @@ final class LocationText {
         return lines;
     }
 
-    /** All, whether their time is over or not, with ids: as the whole configuration shows them. */
+    /** Returns all constraints with ids, including expired ones, as {@code pcs config} shows them. */
     static List<String> everything(CibEdit cib, OffsetDateTime now) {
         List<String> lines = new ArrayList<>();
         lines.add("Location Constraints:");
@@ -183,7 +183,7 @@ final class LocationText {
         return line.toString();
     }
 
-    /** The constraints with rules, by id. */
+    /** Returns the lines of the constraints that have rules, sorted by id. */
     private List<String> rules(List<Element> about) {
         Map<String, Element> byId = new TreeMap<>();
         for (Element location : about) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code pcs node}. */
+/** Implements {@code pcs node}. */
 final class NodeCommands implements CommandSet {
 
     private static final String NODES = "nodes";
@@ -72,7 +72,7 @@ final class NodeCommands implements CommandSet {
         }
     }
 
-    /** Sets pairs of a node; a remote node gets its element with the first. */
+    /** Sets name-value pairs on a node, creating the element of a remote node if necessary. */
     private static void set(String node, String kind, Map<String, String> pairs, CibEdit cib) {
         boolean removing = pairs.values().stream().allMatch(String::isEmpty);
         cib.changeSection(
@@ -215,7 +215,7 @@ final class NodeCommands implements CommandSet {
         return filtered;
     }
 
-    /** The attributes of all nodes that have some. */
+    /** Returns the attributes of every node that has any. */
     static Map<String, Map<String, String>> attributes(CibEdit cib) {
         return values(cib, Pairs.INSTANCE);
     }

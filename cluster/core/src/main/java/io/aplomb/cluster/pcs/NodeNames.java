@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The nodes a base knows: those of the cluster, remote and guest ones. */
+/** Lists the nodes in a CIB: cluster, remote and guest nodes. */
 final class NodeNames {
 
     private static final Set<String> CONTAINERS = Set.of("docker", "podman", "rkt");
 
     private NodeNames() {}
 
-    /** All of them, sorted. */
+    /** Returns all node names, sorted. */
     static Set<String> all(CibEdit cib) {
         Set<String> names = new TreeSet<>(ofCluster(cib));
         for (Element primitive : cib.all(element -> element.is("primitive"))) {
@@ -34,7 +34,7 @@ final class NodeNames {
         return names;
     }
 
-    /** How many containers a bundle has, each of which is a node. */
+    /** Returns the number of containers in a bundle; each is a node. */
     private static int replicas(Element bundle) {
         for (Element child : bundle.children()) {
             for (String attribute : List.of("replicas", "promoted-max", "masters")) {
@@ -47,14 +47,14 @@ final class NodeNames {
         return 1;
     }
 
-    /** All of them, those of the cluster first, in its order. */
+    /** Returns all node names, starting with the cluster nodes in document order. */
     static List<String> inOrder(CibEdit cib) {
         Set<String> names = new LinkedHashSet<>(ofCluster(cib));
         names.addAll(all(cib));
         return List.copyOf(names);
     }
 
-    /** Those of the section {@code nodes}, in its order. */
+    /** Returns the names in the {@code nodes} section, in document order. */
     static List<String> ofCluster(CibEdit cib) {
         List<String> names = new ArrayList<>();
         for (Element node : cib.section("nodes").children("node")) {

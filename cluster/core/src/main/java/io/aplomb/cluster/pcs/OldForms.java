@@ -1,15 +1,11 @@
 package io.aplomb.cluster.pcs;
 
-/** Says what to write instead of an old form that is still taken. */
+/** Deprecation warnings for legacy syntax that is still accepted. */
 final class OldForms {
 
     private OldForms() {}
 
-    /**
-     * A command of before.
-     *
-     * @param instead what to use, without {@code pcs}
-     */
+    /** Warns about a deprecated command. @param instead the replacement, without {@code pcs} */
     static void command(String instead, Call call) {
         call.reports()
                 .deprecation(
@@ -18,7 +14,7 @@ final class OldForms {
                                 + "' instead.");
     }
 
-    /** The name of a role of before. */
+    /** Warns if the role has a legacy name. */
     static void role(String role, Call call) {
         String capitalized = Roles.capitalized(role);
         if (Roles.isLegacy(capitalized)) {

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code pcs resource op add, remove, delete}, and operations of existing resources in general. */
+/** Implements {@code pcs resource op add, remove, delete}, and other changes to the operations of existing resources. */
 final class OperationCommands {
 
     private static final Set<String> PRIMITIVE = Set.of("primitive");
 
-    /** The attributes that {@code op add} knows. */
+    /** The attributes that {@code op add} accepts. */
     private static final Set<String> ATTRIBUTES = Operations.ATTRIBUTES;
 
     private OperationCommands() {}
@@ -28,13 +28,7 @@ final class OperationCommands {
         return call.done();
     }
 
-    /**
-     * Adds an operation.
-     *
-     * @param words its name and its options; words without {@code =} mean nothing
-     * @param before the id of the operation to put it in front of; empty for the end
-     * @param strict whether a second one of the same name needs {@code --force}
-     */
+    /** Adds an operation. @param words its name and options; other arguments without {@code =} are ignored @param before the id of the operation to insert it before; empty for the end @param strict whether a second operation with the same name requires {@code --force} */
     static void add(String resource, List<String> words, String before, boolean strict, Call call) {
         CibEdit cib = call.cib();
         Element primitive = find(resource, cib);
@@ -81,7 +75,7 @@ final class OperationCommands {
         return list.withChildren(children);
     }
 
-    /** Options as the older commands take them: the last of a name counts. */
+    /** Parses options as pcs's older commands do: the last value of a name wins. */
     static Map<String, String> options(List<String> words) {
         Map<String, String> options = new LinkedHashMap<>();
         for (String word : words) {
@@ -93,7 +87,7 @@ final class OperationCommands {
         return options;
     }
 
-    /** Options that an operation cannot have are refused by force too: the schema would. */
+    /** Rejects unknown options even with {@code --force}, because the schema would reject them. */
     private static void check(Map<String, String> options, boolean force) {
         options.forEach(
                 (name, value) -> {
@@ -196,7 +190,7 @@ final class OperationCommands {
         return Pairs.value(operation, Pairs.INSTANCE, Operations.CHECK_LEVEL);
     }
 
-    /** An operation in one line. */
+    /** Formats an operation on one line. */
     static String text(Element operation) {
         StringBuilder text = new StringBuilder(operation.attribute("name", ""));
         new TreeMap<>(operation.attributes())
@@ -238,7 +232,7 @@ final class OperationCommands {
         return call.done();
     }
 
-    /** Ids of all operations of a name, or of the first with just these attributes. */
+    /** Returns the ids of all operations with the name or, if attributes are specified, of the first with exactly those. */
     private static List<String> matching(Element primitive, List<String> words) {
         Map<String, String> wanted = options(words.subList(1, words.size()));
         wanted.put("name", words.getFirst());

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The operations of a new resource: those given, and the agent's for the rest. */
+/** Builds the operations of a new resource from those specified and the agent's defaults. */
 final class Operations {
 
     static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
@@ -46,16 +46,12 @@ final class Operations {
 
     private static final Set<String> BOOLEANS = Set.of("0", "1", "true", "false");
 
-    /** What is run once, by hand, or is an old name of another action. */
+    /** Agent actions that get no default operation, because they are run manually or are legacy aliases. */
     private static final Set<String> NOT_BY_DEFAULT = Set.of("meta-data", "status", "validate-all");
 
     private Operations() {}
 
-    /**
-     * Takes the words behind {@code op} apart.
-     *
-     * @param groups the words behind each {@code op}
-     */
+    /** Parses operation arguments. @param groups the arguments after each {@code op} */
     static List<Map<String, String>> parse(List<List<String>> groups) {
         List<List<String>> operations = new ArrayList<>();
         for (List<String> group : groups) {
@@ -89,13 +85,7 @@ final class Operations {
                 "When using 'op' you must specify an operation name and at least one option");
     }
 
-    /**
-     * The operations given, checked, and the agent's default ones for names that are not among
-     * them.
-     *
-     * @param agent without actions where it is not known
-     * @param necessaryOnly only {@code monitor} is added
-     */
+    /** Validates the specified operations and adds the agent's defaults for the other names. @param agent the metadata; without actions if the agent is unknown @param necessaryOnly whether to add only {@code monitor} */
     static List<Map<String, String>> complete(
             List<Map<String, String>> given,
             AgentMetadata agent,
@@ -127,7 +117,7 @@ final class Operations {
         return operations;
     }
 
-    /** The element {@code operations} of a resource. */
+    /** Builds the {@code operations} element of a resource. */
     static Element element(String resource, List<Map<String, String>> operations, CibEdit cib) {
         Element element = Element.of("operations", Map.of());
         for (Map<String, String> operation : operations) {
@@ -165,7 +155,7 @@ final class Operations {
                                 cib));
     }
 
-    /** An agent's operations, in its order. */
+    /** Returns an agent's default operations, in the agent's order. */
     static List<Map<String, String>> defaults(
             AgentMetadata agent, boolean necessaryOnly, CibEdit cib) {
         boolean stonith = agent.name().startsWith("stonith:");
@@ -203,7 +193,7 @@ final class Operations {
         return operation;
     }
 
-    /** Pacemaker tells operations of one name apart by their intervals. */
+    /** Makes the interval unique, because Pacemaker distinguishes operations of the same name by interval. */
     private static void makeUnique(Map<String, String> operation, Set<Long> used, Call call) {
         String interval = operation.getOrDefault("interval", "");
         OptionalLong seconds = Interval.seconds(interval);

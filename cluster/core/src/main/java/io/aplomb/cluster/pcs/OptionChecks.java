@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Checks of names and values of options; what is wrong is reported in the words of pcs. */
+/** Validation of option names and values, with pcs's error messages. */
 final class OptionChecks {
 
     private static final Set<String> BOOLEANS =
@@ -20,7 +20,7 @@ final class OptionChecks {
 
     private OptionChecks() {}
 
-    /** The sentence on options that there are not. */
+    /** Returns the message for unknown options. */
     static String invalidNames(Collection<String> invalid, Collection<String> allowed, String of) {
         String noun = of.isEmpty() ? "" : of + " ";
         String head =
@@ -34,7 +34,7 @@ final class OptionChecks {
                         + Phrase.list(allowed);
     }
 
-    /** The given names that are not among those allowed, sorted. */
+    /** Returns the names that are not allowed, sorted. */
     static List<String> unknown(Collection<String> given, Collection<String> allowed) {
         List<String> unknown = new ArrayList<>(given);
         unknown.removeAll(allowed);
@@ -42,12 +42,12 @@ final class OptionChecks {
         return unknown;
     }
 
-    /** The sentence on a value that cannot be. */
+    /** Returns the message for an invalid value. */
     static String invalidValue(String value, String name, String use) {
         return "'%s' is not a valid %s value, use %s".formatted(value, name, use);
     }
 
-    /** Reports a value that is none of these. */
+    /** Reports an option whose value is not one of the allowed values. */
     static void oneOf(
             String name, Map<String, String> given, Set<String> allowed, Reports reports) {
         String value = given.get(name);
@@ -56,7 +56,7 @@ final class OptionChecks {
         }
     }
 
-    /** The same where it is known whether the value can be. */
+    /** Reports a value if the caller has found it invalid. */
     static void oneOf(
             String name, String value, boolean sound, Set<String> allowed, Reports reports) {
         if (!sound) {
@@ -68,12 +68,12 @@ final class OptionChecks {
         return BOOLEANS.contains(value.toLowerCase(Locale.ROOT));
     }
 
-    /** The choice that messages offer for a boolean. */
+    /** Returns the description of boolean values used in messages. */
     static String booleans() {
         return "a pacemaker boolean value: " + Phrase.list(BOOLEANS);
     }
 
-    /** A time such as {@code 20s}, {@code 5min}, {@code 1h} or a number of seconds. */
+    /** Returns whether the value is a duration such as {@code 20s}, {@code 5min}, {@code 1h} or a number of seconds. */
     static boolean isInterval(String value) {
         return INTERVAL.matcher(value).matches();
     }

@@ -11,12 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The options of a command line. They may stand anywhere in it; a long one may be cut as long as it
- * stays the only one that begins so.
- *
- * @param values by full name with its dashes; empty for one without a value
- */
+/** The options of a command line. They may appear in any position, and a long option may be abbreviated to a unique prefix. Immutable. @param values the values by full option name, including dashes; empty for an option without a value */
 record Options(Map<String, String> values) {
 
     private static final String WAIT = "--wait";
@@ -88,18 +83,10 @@ record Options(Map<String, String> values) {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    /**
-     * A command line taken apart.
-     *
-     * @param old what is written as it was before, to be warned of
-     */
+    /** A parsed command line. @param old warnings about deprecated syntax */
     record Parsed(List<String> words, Options options, List<String> old) {}
 
-    /**
-     * Takes a command line apart.
-     *
-     * @throws InvalidCommand for an option that does not exist, or that is there twice
-     */
+    /** Parses a command line. @throws InvalidCommand if an option is unknown or repeated */
     static Parsed parse(List<String> line) {
         List<String> words = new ArrayList<>();
         List<String> negative = new ArrayList<>();
@@ -139,7 +126,7 @@ record Options(Map<String, String> values) {
         return new Parsed(words, new Options(values), old);
     }
 
-    /** Whether the next word was taken for its value. */
+    /** Parses one option, and returns whether it consumed the next argument as its value. */
     private static boolean take(String word, @Nullable String next, Map<String, String> values) {
         return word.startsWith("--") ? takeLong(word, next, values) : takeShort(word, next, values);
     }
@@ -215,10 +202,7 @@ record Options(Map<String, String> values) {
         }
     }
 
-    /**
-     * The same, with {@code -f} where the base is from a file: whoever read that file took the
-     * option away, and many commands refuse it.
-     */
+    /** Adds {@code -f} if the CIB comes from a file. The caller that read the file removed the option, but many commands must reject it. */
     Options onFile(boolean file) {
         if (!file) {
             return this;
@@ -240,7 +224,7 @@ record Options(Map<String, String> values) {
         return has("--force");
     }
 
-    /** Refuses options that a command does not have; {@code --debug} every one has. */
+    /** Rejects options that the command does not support. {@code --debug} is always allowed. */
     void only(String... supported) {
         Set<String> others = new TreeSet<>(values.keySet());
         others.removeAll(Set.of(supported));
@@ -256,7 +240,7 @@ record Options(Map<String, String> values) {
         }
     }
 
-    /** Refuses more than one of these. */
+    /** Rejects more than one of the options. */
     void atMostOne(String... exclusive) {
         Set<String> given = new TreeSet<>(Set.of(exclusive));
         given.retainAll(values.keySet());
@@ -265,7 +249,7 @@ record Options(Map<String, String> values) {
         }
     }
 
-    /** Refuses these where the first is given. */
+    /** Rejects the incompatible options if the first one is present. */
     void without(String checked, String... incompatible) {
         Set<String> given = new TreeSet<>(Set.of(incompatible));
         given.retainAll(values.keySet());
@@ -275,7 +259,7 @@ record Options(Map<String, String> values) {
         }
     }
 
-    /** Refuses these where the main one is not given. */
+    /** Rejects the dependent options if the main one is absent. */
     void onlyWith(String main, String... dependent) {
         Set<String> given = new TreeSet<>(Set.of(dependent));
         given.retainAll(values.keySet());
@@ -285,11 +269,7 @@ record Options(Map<String, String> values) {
         }
     }
 
-    /**
-     * The value of {@code --output-format}, {@code text} where it is not given.
-     *
-     * @param supported in the order of the message
-     */
+    /** Returns the value of {@code --output-format}, by default {@code text}. @param supported the formats that the command supports */
     String outputFormat(String... supported) {
         String format = value("--output-format").orElse("text");
         if (!List.of(supported).contains(format)) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code pcs constraint order}. */
+/** Implements {@code pcs constraint order}. */
 final class OrderCommands implements CommandSet {
 
     static final String HEADING = "Ordering Constraints:";
@@ -127,7 +127,7 @@ final class OrderCommands implements CommandSet {
         return told.isEmpty() ? "" : " (Options: " + String.join(" ", told) + ")";
     }
 
-    /** What follows the resources; whether it is symmetrical stands at the end. */
+    /** Parses the options after the resources. The symmetrical attribute is placed last. */
     private static Map<String, String> attributes(List<String> words, Call call) {
         Map<String, String> attributes = new LinkedHashMap<>();
         String symmetrical = "";
@@ -211,7 +211,7 @@ final class OrderCommands implements CommandSet {
         return sets.add(NAME, options, call);
     }
 
-    /** Takes resources out of all orders, and the orders with them that say nothing more. */
+    /** Removes resources from all ordering constraints, and deletes the constraints that become empty. */
     private static PcsAnswer delete(Call call) {
         call.options().only("-f");
         call.expectWords(1, Integer.MAX_VALUE);

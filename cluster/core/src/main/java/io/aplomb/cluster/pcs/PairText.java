@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Names and values as pcs shows them. */
+/** Formats name-value pairs as pcs does. */
 final class PairText {
 
     private PairText() {}
 
-    /** {@code name=value}, in quotes what has blanks or equals signs. */
+    /** Returns {@code name=value}, quoting a part that contains spaces or equals signs. */
     static String of(String name, String value) {
         return quoted(name) + "=" + quoted(value);
     }
@@ -25,7 +25,7 @@ final class PairText {
         return text.indexOf('\'') < 0 ? "'" + text + "'" : '"' + text.replace("\"", "\\\"") + '"';
     }
 
-    /** The pairs of a set, sorted by name. */
+    /** Returns the pairs of a set, sorted by name. */
     static List<String> sorted(Element set) {
         List<Element> pairs = new ArrayList<>(set.children("nvpair"));
         pairs.sort(

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Sets of name-value pairs: {@code meta_attributes}, {@code instance_attributes} ... */
+/** Functions on sets of name-value pairs, such as {@code meta_attributes} and {@code instance_attributes}. */
 final class Pairs {
 
     static final String META = "meta_attributes";
@@ -18,7 +18,7 @@ final class Pairs {
 
     private Pairs() {}
 
-    /** The first value of this name, not empty, in the sets of this kind of an element. */
+    /** Returns the first non-empty value of the name in an element's sets of this kind. */
     static Optional<String> value(Element owner, String kind, String name) {
         for (Element set : owner.children(kind)) {
             for (Element pair : set.children(NVPAIR)) {
@@ -31,7 +31,7 @@ final class Pairs {
         return Optional.empty();
     }
 
-    /** The pairs of the first set of this kind, in the order of the text. */
+    /** Returns the pairs of the first set of this kind, in document order. */
     static Map<String, String> first(Element owner, String kind) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (Element pair : owner.childOrEmpty(kind).children(NVPAIR)) {
@@ -40,11 +40,7 @@ final class Pairs {
         return pairs;
     }
 
-    /**
-     * A new set with these pairs, an empty value too, in the order of their names.
-     *
-     * @param id proposed for it; its pairs' ids begin so
-     */
+    /** Creates a set with the pairs sorted by name, including empty values. @param id the proposed id, which also prefixes the ids of the pairs */
     static Element newSet(String kind, String id, Map<String, String> pairs, CibEdit cib) {
         Element set = Element.of(kind, Map.of("id", cib.newId(id)));
         for (Map.Entry<String, String> pair : new TreeMap<>(pairs).entrySet()) {
@@ -53,10 +49,7 @@ final class Pairs {
         return set;
     }
 
-    /**
-     * The same element with pairs of its first set of this kind changed; an empty value takes a
-     * pair away. A set that is not there is put in front of the element's children.
-     */
+    /** Updates the element's first set of this kind; an empty value removes a pair. A missing set is inserted as the first child. */
     static Element update(Element owner, String kind, Map<String, String> pairs, CibEdit cib) {
         if (pairs.isEmpty()) {
             return owner;
@@ -78,11 +71,7 @@ final class Pairs {
         return owner.withChildren(children);
     }
 
-    /**
-     * As {@link #update}, but a set that is not there is put behind the element's children, and
-     * also where it stays empty, and the pairs are changed in their own order. So do the older
-     * commands.
-     */
+    /** Like {@link #update}, but as pcs's older commands do it: a missing set is appended as the last child, even if it stays empty, and the pairs are applied in their own order. */
     static Element append(Element owner, String kind, Map<String, String> pairs, CibEdit cib) {
         if (pairs.isEmpty()) {
             return owner;
@@ -108,7 +97,7 @@ final class Pairs {
                 });
     }
 
-    /** The set with pairs changed in the order of their names; an empty value takes one away. */
+    /** Returns the set with the pairs applied in name order; an empty value removes a pair. */
     static Element updated(Element set, Map<String, String> pairs, CibEdit cib) {
         Element changed = set;
         for (Map.Entry<String, String> pair : new TreeMap<>(pairs).entrySet()) {
@@ -133,7 +122,7 @@ final class Pairs {
         return value.isEmpty() ? set : set.withChild(pair(set, name, value, cib));
     }
 
-    /** A new pair for a set. */
+    /** Creates a pair for a set. */
     static Element pair(Element set, String name, String value, CibEdit cib) {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", cib.newId(set.id() + "-" + name));

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Carries out command lines of pcs. Pure: the same request gives the same answer. */
+/** Interpreter for pcs command lines. Pure: the same request always gives the same result. */
 public final class Pcs {
 
-    /** By first word. */
+    /** Keyed by the first argument. */
     private static final Map<String, CommandSet> COMMANDS = commandSets();
 
     private static final Router ROUTER = new Router("", COMMANDS);
@@ -39,12 +39,12 @@ public final class Pcs {
         return commands;
     }
 
-    /** The first words there are, sorted. */
+    /** Returns the top-level command names, sorted. */
     public static List<String> commands() {
         return List.copyOf(COMMANDS.keySet());
     }
 
-    /** Carries out a command line. */
+    /** Runs a command line. */
     public static PcsAnswer run(PcsRequest request) {
         Options.Parsed parsed;
         try {
@@ -76,7 +76,7 @@ public final class Pcs {
         topic.remove("help");
         List<String> lines = new ArrayList<>(Usage.of(String.join(" ", topic)));
         if (lines.size() == 1) {
-            lines.add("    It is done another way, which 'pcs " + topic.getFirst() + "' names.");
+            lines.add("    Aplomb does this differently; run 'pcs " + topic.getFirst() + "' for details.");
         }
         return String.join("\n", lines) + "\n";
     }

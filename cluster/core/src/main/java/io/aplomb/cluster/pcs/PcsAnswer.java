@@ -3,61 +3,36 @@ package io.aplomb.cluster.pcs;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 
-/**
- * What became of a command line.
- *
- * <p>All lines for the standard error stand as they are to be printed: with {@code Error: }, {@code
- * Warning: }, {@code Deprecation Warning: } in front, or without for a note.
- */
+/** The result of a pcs command. Immutable. <p>Lines for standard error are ready to print: they start with {@code Error: }, {@code Warning: } or {@code Deprecation Warning: }, or have no prefix if they are notes. */
 public sealed interface PcsAnswer {
 
-    /**
-     * The base is to become this one. Its version attributes ({@code epoch} ...) are not touched:
-     * whoever stores it counts them. Exit code 0.
-     *
-     * @param output for the standard output, with its line ends
-     * @param warnings lines for the standard error
-     */
+    /** The command changed the CIB; exit code 0. The version attributes ({@code epoch} ...) are unchanged, because the caller increments them when it stores the CIB. @param output the text for standard output, with line endings @param warnings the lines for standard error */
     record Changed(Element cib, String output, List<String> warnings) implements PcsAnswer {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public Changed {
             warnings = List.copyOf(warnings);
         }
     }
 
-    /**
-     * A text was asked for, or there is nothing to change. Exit code 0.
-     *
-     * @param output for the standard output, with its line ends
-     * @param warnings lines for the standard error
-     */
+    /** The command only printed text, or had nothing to change; exit code 0. @param output the text for standard output, with line endings @param warnings the lines for standard error */
     record Printed(String output, List<String> warnings) implements PcsAnswer {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public Printed {
             warnings = List.copyOf(warnings);
         }
     }
 
-    /**
-     * It is not done. Exit code 1.
-     *
-     * @param errors lines for the standard error, warnings that came before among them
-     */
+    /** The command failed; exit code 1. @param errors the lines for standard error, including earlier warnings */
     record Refused(List<String> errors) implements PcsAnswer {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public Refused {
             errors = List.copyOf(errors);
         }
     }
 
-    /**
-     * More than an edit: the running cluster has to do something. With a base from a file only what
-     * reads or writes files, or tells how it stands, is asked for.
-     *
-     * @param warnings lines for the standard error, before anything else is printed
-     */
+    /** The command needs the running cluster to act. For a CIB from a file, the only such requests are to read or write files or to show the status. @param warnings the lines for standard error, printed before any other output */
     record Delegated(RuntimeRequest request, List<String> warnings) implements PcsAnswer {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public Delegated {
             warnings = List.copyOf(warnings);
         }

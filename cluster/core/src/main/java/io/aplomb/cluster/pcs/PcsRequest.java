@@ -4,21 +4,11 @@ import io.aplomb.cluster.model.Element;
 import java.time.OffsetDateTime;
 import java.util.List;
 
-/**
- * One command line.
- *
- * @param cib the base it works on, configuration and status
- * @param words what stands behind {@code pcs}, options such as {@code --force} among them; without
- *     {@code -f FILE}, which whoever reads files takes away
- * @param live whether the base is that of a running cluster; false for one from a file, where pcs
- *     refuses to wait and to ask the cluster
- * @param now for rules and lifetimes
- * @param agents the resource agents there are
- */
+/** A pcs command line and its context. @param cib the CIB to operate on, with configuration and status @param words the arguments after {@code pcs}, including options such as {@code --force} but not {@code -f FILE}, which the caller handles and removes @param live whether the CIB is that of a running cluster; for a file, pcs refuses to wait or to contact the cluster @param now the current time, for rules and lifetimes @param agents the available resource agents */
 public record PcsRequest(
         Element cib, List<String> words, boolean live, OffsetDateTime now, AgentCatalog agents) {
 
-    /** Keeps an unmodifiable copy. */
+    /** Copies the arguments. */
     public PcsRequest {
         words = List.copyOf(words);
     }

@@ -5,17 +5,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Lists and plurals as pcs writes them. */
+/** Formats lists and plurals as pcs does. */
 final class Phrase {
 
     private Phrase() {}
 
-    /** {@code 'a', 'b', 'c'}, sorted. */
+    /** Returns {@code 'a', 'b', 'c'}, sorted. */
     static String list(Collection<String> items) {
         return list(items, ", ");
     }
 
-    /** {@code 'a' SEPARATOR 'b'}, sorted. */
+    /** Returns {@code 'a' SEPARATOR 'b'}, sorted. */
     static String list(Collection<String> items, String separator) {
         List<String> quoted = new ArrayList<>();
         for (String item : items) {
@@ -25,12 +25,12 @@ final class Phrase {
         return String.join(separator, quoted);
     }
 
-    /** {@code 'a', 'b' and 'c'} with each item once, sorted. */
+    /** Returns {@code 'a', 'b' and 'c'}, sorted and without duplicates. */
     static String listAnd(Collection<String> items) {
         return joined(items, " and ");
     }
 
-    /** {@code 'a', 'b' or 'c'} with each item once, sorted. */
+    /** Returns {@code 'a', 'b' or 'c'}, sorted and without duplicates. */
     static String listOr(Collection<String> items) {
         return joined(items, " or ");
     }
@@ -43,7 +43,7 @@ final class Phrase {
         return list(sorted.subList(0, sorted.size() - 1)) + last + "'" + sorted.getLast() + "'";
     }
 
-    /** A noun for one or for many. */
+    /** Returns the singular or plural form, depending on the number of items. */
     static String plural(Collection<?> items, String noun) {
         return items.size() == 1 ? noun : pluralOf(noun);
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** {@code pcs property}. */
+/** Implements {@code pcs property}. */
 final class PropertyCommands implements CommandSet {
 
     private static final String SECTION = "crm_config";
@@ -78,13 +78,13 @@ final class PropertyCommands implements CommandSet {
         for (String name : values.keySet()) {
             Property property = ClusterProperties.all().get(name);
             if (property != null && property.kept() && !values.get(name).isEmpty()) {
-                call.reports().warning("'" + name + "' is kept, but has no effect in Aplomb");
+                call.reports().warning("'" + name + "' is stored, but has no effect in Aplomb");
             }
         }
         return call.done();
     }
 
-    /** Ids of new pairs have the begin of a long name only, as pcs makes them here. */
+    /** Applies the values to the set. Like pcs, it truncates long names in the ids of new pairs. */
     private static Element updated(Element set, Map<String, String> values, CibEdit cib) {
         Element changed = set;
         for (Map.Entry<String, String> pair : new TreeMap<>(values).entrySet()) {
@@ -130,10 +130,7 @@ final class PropertyCommands implements CommandSet {
         values.forEach((name, value) -> checkValue(name, value, reports));
     }
 
-    /**
-     * Whether the times on which safety rests go together, with those that are there already. Not
-     * to be forced: the cluster itself would refuse them.
-     */
+    /** Validates the safety settings together with those already configured. This cannot be forced, because the cluster itself would reject them. */
     private static void checkSafety(Map<String, String> values, CibEdit cib, Reports reports) {
         if (Collections.disjoint(values.keySet(), SafetySettings.NAMES)) {
             return;
@@ -143,7 +140,7 @@ final class PropertyCommands implements CommandSet {
         SafetySettings.of(whole).problems().forEach(reports::error);
     }
 
-    /** One that is unknown may be taken away, but not set; one of the cluster's own neither. */
+    /** Validates the names. An unknown property can be removed but not set; one that the cluster maintains can be neither. */
     private static void checkNames(Map<String, String> values, Reports reports) {
         Set<String> settable = ClusterProperties.settable();
         Set<String> unknown = new TreeSet<>();
@@ -215,7 +212,7 @@ final class PropertyCommands implements CommandSet {
         return call.printed(text(shown, call.options().outputFormat("text", "cmd", "json")));
     }
 
-    /** Those of the base, sorted; the last where one is there twice. */
+    /** Returns the configured properties, sorted. The last of any duplicates wins. */
     static Map<String, String> configured(CibEdit cib) {
         Map<String, String> configured = new TreeMap<>();
         for (Element set : cib.section(SECTION).children(SET)) {
@@ -271,7 +268,7 @@ final class PropertyCommands implements CommandSet {
         }
     }
 
-    /** {@code describe [NAME...] [--all|--full]}: what properties do. */
+    /** {@code describe [NAME...] [--all|--full]}: prints the property descriptions. */
     private static PcsAnswer describe(Call call) {
         call.options().only("--full", "--all", "-f", "--output-format");
         requireKnown(call.words(), ClusterProperties.all().keySet());
@@ -300,7 +297,7 @@ final class PropertyCommands implements CommandSet {
         out.append(property.advanced() ? " (advanced use only)\n" : "\n");
         out.append("  Description: ").append(property.description()).append('\n');
         if (property.kept()) {
-            out.append("    Kept, but without effect in Aplomb.\n");
+            out.append("    Accepted, but has no effect in Aplomb.\n");
         }
         if (property.choices().isEmpty()) {
             out.append("  Type: ").append(property.type()).append('\n');

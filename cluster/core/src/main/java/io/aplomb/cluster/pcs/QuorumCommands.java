@@ -3,16 +3,17 @@ package io.aplomb.cluster.pcs;
 import io.aplomb.cluster.pcs.ClusterOrder.Subject;
 import java.util.Map;
 
-/** {@code pcs quorum}: who has a voice. A witness takes the place of Corosync's quorum device. */
+/** Implements {@code pcs quorum}. A witness replaces Corosync's quorum device. */
 final class QuorumCommands implements CommandSet {
 
     static final String WITNESS =
-            "a witness takes its place, on any third machine: 'aplomb quorum witness add NAME"
-                    + " [addr=ADDRESS]', shown by 'aplomb quorum status'";
+            "use a witness instead, on any third machine: 'aplomb quorum witness"
+ + " add NAME [addr=ADDRESS]', shown by 'aplomb quorum status'";
     private static final String OPTIONS =
-            "a cluster of two goes on alone with a witness ('aplomb quorum witness add NAME') or"
-                    + " with fencing ('aplomb stonith create'); what nodes without a majority do,"
-                    + " 'aplomb property set no-quorum-policy=...' says";
+            "a two-node cluster survives the loss of a node with a witness"
+ + " ('aplomb quorum witness add NAME') or with fencing ('aplomb stonith"
+ + " create'); 'aplomb property set no-quorum-policy=...' sets what"
+ + " nodes without a majority do";
 
     private static final Router WITNESSES =
             new Router(

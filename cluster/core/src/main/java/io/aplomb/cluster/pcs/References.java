@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What names a resource: constraints, tags, fencing levels, permissions. */
+/** Finds and updates the references to a resource in constraints, tags, fencing levels and permissions. */
 final class References {
 
     private static final List<String> CONSTRAINTS =
@@ -25,17 +25,12 @@ final class References {
         this.reports = reports;
     }
 
-    /** Whether anything names this id. */
+    /** Returns whether anything refers to the id. */
     boolean exist(String id) {
         return !cib.all(element -> isReference(element, id)).isEmpty();
     }
 
-    /**
-     * Refuses what a command made of a base where something would name a resource that is there no
-     * more, or two things would have one id: Pacemaker's schema does not have it.
-     *
-     * @param before the base before the command
-     */
+    /** Rejects a change that introduces a dangling reference or a duplicate id, which Pacemaker's schema forbids. @param before the CIB before the command */
     static void requireSound(Element before, CibEdit after) {
         CibEdit old = new CibEdit(before);
         Set<String> ids = new HashSet<>();
@@ -102,11 +97,7 @@ final class References {
                 && NAMING.stream().anyMatch(name -> id.equals(constraint.attribute(name)));
     }
 
-    /**
-     * Takes away all that names this id, and what is empty then.
-     *
-     * @param verbose whether each constraint is reported
-     */
+    /** Removes all references to the id, and the elements that become empty. @param verbose whether to report each constraint */
     void remove(String id, boolean verbose) {
         removeFromTags(id, verbose);
         removeConstraints(id, verbose);
@@ -151,7 +142,7 @@ final class References {
         }
     }
 
-    /** Ids of the constraints that name a resource, but not in a set. */
+    /** Returns the ids of the constraints that name a resource directly, not in a set. */
     List<String> constraints(String id) {
         List<String> ids = new ArrayList<>();
         for (String kind : CONSTRAINTS) {
@@ -208,7 +199,7 @@ final class References {
         }
     }
 
-    /** Takes the location constraints away that name a node. */
+    /** Removes the location constraints that name a node. */
     void removeNode(String node, boolean verbose) {
         for (Element constraint :
                 cib.all(
@@ -222,7 +213,7 @@ final class References {
         }
     }
 
-    /** Lets the constraints of a resource name another. */
+    /** Redirects a resource's constraints to another id. */
     void rename(String id, String newId) {
         for (String kind : List.of("rsc_location", "rsc_order", "rsc_colocation")) {
             for (Element constraint : cib.all(element -> element.is(kind) && names(element, id))) {
@@ -238,7 +229,7 @@ final class References {
         }
     }
 
-    /** Ids of the tags that name any of these, sorted. */
+    /** Returns the ids of the tags that refer to any of the resources, sorted. */
     Set<String> tags(Iterable<Element> resources) {
         Set<String> tags = new TreeSet<>();
         for (Element resource : resources) {
@@ -248,7 +239,7 @@ final class References {
         return tags;
     }
 
-    /** The element {@code master} in today's form, a clone of the same id. */
+    /** Converts a legacy {@code master} element to a promotable clone with the same id. */
     static Element asClone(Element master, CibEdit cib) {
         Element clone = new Element("clone", master.attributes(), master.children(), master.line());
         return Pairs.append(clone, Pairs.META, Map.of("promotable", "true"), cib);

@@ -14,10 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code pcs resource relations}: a tree of what a resource is inside, has inside, and is ordered
- * with. It is built level by level; what was met before is a leaf.
- */
+/** Implements {@code pcs resource relations}, which prints a tree of a resource's parent, children and ordering constraints. The tree is built breadth-first; a node that was already visited becomes a leaf. */
 final class RelationsCommand implements CommandSet {
 
     private static final Set<String> ORDER_OPTIONS =
@@ -26,15 +23,15 @@ final class RelationsCommand implements CommandSet {
     private static final Set<String> SET_OPTIONS =
             Set.of("sequential", "require-all", "ordering", "action", "role", "kind", "score");
 
-    /** What a node of the tree is, in the order in which they are shown. */
+    /** The kinds of tree node, in display order. */
     private enum Kind {
-        /** What a resource contains. */
+        /** The children of a resource. */
         INNER,
-        /** What contains a resource. */
+        /** The parent of a resource. */
         OUTER,
-        /** An order of two. */
+        /** A plain ordering constraint. */
         ORDER,
-        /** An order of sets. */
+        /** An ordering constraint with sets. */
         ORDER_SET,
         /** A resource. */
         RESOURCE
@@ -53,7 +50,7 @@ final class RelationsCommand implements CommandSet {
             this.parent = parent;
         }
 
-        /** No id of a base has a colon. */
+        /** Returns a unique key. The prefixes are safe because CIB ids contain no colon. */
         String key() {
             return switch (kind) {
                 case INNER -> "inner:" + element.id();
@@ -248,7 +245,7 @@ final class RelationsCommand implements CommandSet {
                 }
             }
             case OUTER, RESOURCE -> {
-                // the title says all
+                // The title is sufficient.
             }
         }
         return lines;

@@ -3,24 +3,22 @@ package io.aplomb.cluster.pcs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a command has to say on the standard error, in order. One command, one thread. */
+/** Collects a command's messages for standard error, in order. Not thread-safe. */
 final class Reports {
 
-    /** The last line where there were errors. */
+    /** The final line after errors. */
     static final String UNABLE = "Error: Errors have occurred, therefore pcs is unable to continue";
 
     private final List<String> lines = new ArrayList<>();
     private final boolean force;
     private boolean failed;
 
-    /**
-     * @param force whether {@code --force} was given
-     */
+    /** Creates an empty collector. @param force whether {@code --force} is set */
     Reports(boolean force) {
         this.force = force;
     }
 
-    /** A note. */
+    /** Adds a line without a prefix. */
     void note(String text) {
         lines.add(text);
     }
@@ -38,7 +36,7 @@ final class Reports {
         failed = true;
     }
 
-    /** An error, or a warning with {@code --force}. */
+    /** Adds an error, or a warning if {@code --force} is set. */
     void forceable(String text) {
         if (force) {
             warning(text);
@@ -51,7 +49,7 @@ final class Reports {
         return failed;
     }
 
-    /** Ends the command where an error was reported. */
+    /** Aborts the command if an error was reported. */
     void stopOnErrors() {
         if (failed) {
             lines.add(UNABLE);
@@ -59,7 +57,7 @@ final class Reports {
         }
     }
 
-    /** The same, without the line that says so. */
+    /** Like {@link #stopOnErrors}, without the final summary line. */
     void stopOnErrorsQuietly() {
         if (failed) {
             throw InvalidCommand.reported();

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Asks for the agent that a command names. */
+/** Resolves the agent that a command names, and loads its metadata. */
 final class ResourceAgents {
 
     private ResourceAgents() {}
 
-    /** The agent of a full or a short name. */
+    /** Resolves a full or short agent name. */
     static AgentName name(String given, Call call) {
         try {
             return given.contains(":")
@@ -21,11 +21,7 @@ final class ResourceAgents {
         }
     }
 
-    /**
-     * What the agent says of itself; empty with {@code --force} where it is not there.
-     *
-     * @throws InvalidCommand without {@code --force}
-     */
+    /** Returns the agent's metadata, or empty if the agent is missing and {@code --force} is set. @throws InvalidCommand if the agent is missing and {@code --force} is not set */
     static Optional<AgentMetadata> metadata(AgentName name, Call call) {
         return switch (call.agents().lookup(name.full())) {
             case AgentCatalog.Found found -> Optional.of(found.metadata());
@@ -38,7 +34,7 @@ final class ResourceAgents {
         };
     }
 
-    /** What was probably meant by the name of an agent that is not there. */
+    /** Suggests a similar name for a missing agent. */
     private static void suggest(AgentName name, Call call) {
         Suggestions.nearest(name.full(), call.agents().names())
                 .ifPresent(near -> call.reports().note("Hint: did you mean '" + near + "'?"));
@@ -51,16 +47,12 @@ final class ResourceAgents {
                 + absent.reason();
     }
 
-    /** What stands for an agent that is not there. */
+    /** Returns placeholder metadata for a missing agent. */
     static AgentMetadata unknown(AgentName name) {
         return new AgentMetadata(name.full(), "1.0", "", "", List.of(), List.of());
     }
 
-    /**
-     * Reports options of a clone that the agent cannot do.
-     *
-     * @param of names the resource where it is one of several; may be empty
-     */
+    /** Reports clone options that the agent does not support. @param of a message suffix that names the resource if there are several; may be empty */
     static void checkClone(
             Map<String, String> options,
             AgentName name,

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code pcs resource}. */
+/** Implements {@code pcs resource}. */
 final class ResourceCommands implements CommandSet {
 
     private static final Router ROUTER = new Router("resource", commands(), "status");

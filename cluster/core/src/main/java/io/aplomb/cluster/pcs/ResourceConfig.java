@@ -9,15 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/**
- * What {@code pcs resource config} and {@code pcs stonith config} show, and in which of the three
- * forms.
- *
- * @param primitives all concerned, also inside others
- * @param groups all concerned, also inside clones
- * @param clones all concerned, also of the old name
- * @param shown ids of what is asked for; empty for all that is in nothing else
- */
+/** The resources that {@code pcs resource config} and {@code pcs stonith config} show, and their output in the three formats. @param primitives the selected primitives, including nested ones @param groups the selected groups, including cloned ones @param clones the selected clones, including legacy {@code master} elements @param shown the requested ids; empty for all top-level resources */
 record ResourceConfig(
         List<Element> primitives, List<Element> groups, List<Element> clones, Set<String> shown) {
 
@@ -50,7 +42,7 @@ record ResourceConfig(
         return call.printed(text.isEmpty() ? "" : text + "\n");
     }
 
-    /** All resources, or all fencing devices, in lines. */
+    /** Returns the text lines of all resources, or of all fence devices. */
     static List<String> lines(CibEdit cib, boolean stonith) {
         return all(cib, stonith).lines();
     }
@@ -80,7 +72,7 @@ record ResourceConfig(
         return cib.all(wanted);
     }
 
-    /** Those that the words name, and what is inside them; sorted then. */
+    /** Restricts the selection to the resources that the arguments name and their descendants, sorted by id. */
     private ResourceConfig only(Call call, boolean stonith) {
         if (call.words().isEmpty()) {
             return this;
@@ -187,7 +179,7 @@ record ResourceConfig(
         };
     }
 
-    /** A clone of the old name can be promoted, though no attribute says so. */
+    /** Returns the meta attribute lines. A legacy {@code master} element is promotable without an attribute. */
     private static List<String> meta(Element resource) {
         List<String> lines = new ArrayList<>(set("Meta Attributes", resource, Pairs.META));
         if (resource.is("master")) {
@@ -231,7 +223,7 @@ record ResourceConfig(
         return lines;
     }
 
-    /** Names and values of an operation in the order of pcs. */
+    /** Returns an operation's names and values in pcs's order. */
     static List<List<String>> operationPairs(Element operation) {
         List<List<String>> pairs = new ArrayList<>();
         add(pairs, "interval", operation.attribute("interval", ""));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The configuration of resources as the commands that make it. */
+/** Formats the resource configuration as the commands that recreate it. */
 final class ResourceConfigCommands {
 
     private ResourceConfigCommands() {}

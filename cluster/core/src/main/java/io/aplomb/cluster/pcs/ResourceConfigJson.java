@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration of resources as JSON, with the names of pcs 0.11. */
+/** Formats the resource configuration as JSON, with the field names of pcs 0.11. */
 final class ResourceConfigJson {
 
     private ResourceConfigJson() {}

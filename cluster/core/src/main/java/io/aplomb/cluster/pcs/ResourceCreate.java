@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code pcs resource create}. */
+/** Implements {@code pcs resource create}. */
 final class ResourceCreate implements CommandSet {
 
     private static final Set<String> KEYWORDS =
@@ -15,12 +15,7 @@ final class ResourceCreate implements CommandSet {
 
     private static final String PROMOTABLE = "promotable";
 
-    /**
-     * What is behind the name and the agent.
-     *
-     * @param cloneOptions the options of a clone, none where it is to be none
-     * @param cloneId empty where it is to be found
-     */
+    /** The arguments after the name and the agent. @param cloneOptions the clone options; empty if the resource is not cloned @param cloneId empty to generate one */
     private record Parts(
             Map<String, String> parameters,
             List<Map<String, String>> operations,
@@ -28,7 +23,7 @@ final class ResourceCreate implements CommandSet {
             Optional<Map<String, String>> cloneOptions,
             String cloneId) {
 
-        /** For a device without which a node cannot begin. */
+        /** Returns a copy with {@code provides=unfencing}. */
         Parts unfencing() {
             Map<String, String> provided = new LinkedHashMap<>(meta);
             provided.put("provides", "unfencing");
@@ -125,7 +120,7 @@ final class ResourceCreate implements CommandSet {
                 call);
     }
 
-    /** Whether a node has to be switched on by the agent before it can take part. */
+    /** Returns whether the agent must unfence a node before the node can run resources. */
     private static boolean isUnfencing(AgentMetadata agent) {
         return agent.actions().stream()
                 .filter(action -> action.name().equals("on"))
@@ -166,7 +161,7 @@ final class ResourceCreate implements CommandSet {
     }
 
     private static Map<String, String> parameters(List<String> words) {
-        if (words.contains("master")) { // of pcs 0.9
+        if (words.contains("master")) { // pcs 0.9 syntax.
             throw InvalidCommand.because(
                     "missing value of 'master' option",
                     "Master/Slave resources have been renamed to promotable clones, please use the"
@@ -297,7 +292,7 @@ final class ResourceCreate implements CommandSet {
         return meta.getOrDefault("target-role", "").equalsIgnoreCase("stopped");
     }
 
-    /** Whether a clone can have no instance. */
+    /** Returns whether the clone options allow no running instance. */
     private static boolean isDeactivated(Map<String, String> meta) {
         return isStopped(meta)
                 || List.of("clone-max", "clone-node-max").stream()

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code pcs resource delete}, {@code remove}. */
+/** Implements {@code pcs resource delete} and {@code remove}. */
 final class ResourceDelete implements CommandSet {
 
     @Override
@@ -19,12 +19,7 @@ final class ResourceDelete implements CommandSet {
         return delete(id, call.isOfStonith() ? "stonith" : "resource", call);
     }
 
-    /**
-     * Deletes a resource. On a living cluster it is stopped before, unless {@code --force} is
-     * given.
-     *
-     * @param command the first word, {@code resource} or {@code stonith}
-     */
+    /** Deletes a resource. On a live cluster it is stopped first, unless {@code --force} is set. @param command the top-level command, {@code resource} or {@code stonith} */
     static PcsAnswer delete(String id, String command, Call call) {
         Optional<Element> found = new ResourceTree(call.cib()).find(id);
         found.ifPresent(resource -> refuseTagged(resource, call));
@@ -62,7 +57,7 @@ final class ResourceDelete implements CommandSet {
         }
     }
 
-    /** What goes when a resource goes: what is inside it, and what it leaves empty. */
+    /** Returns everything that is deleted with a resource: its descendants, and the parents it leaves empty. */
     private static List<Element> deletedWith(Element resource, Call call) {
         List<Element> all = new ArrayList<>(ResourceTree.allInner(resource));
         all.add(resource);

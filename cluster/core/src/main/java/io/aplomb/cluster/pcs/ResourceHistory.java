@@ -7,21 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Where resources run, as far as the status section tells: by the last operation of each on each
- * node. The scheduler knows more; for commands that name no node this is enough.
- */
+/** Determines where resources run from their last operation on each node in the status section. This is less exact than the scheduler, but sufficient for commands that name no node. */
 final class ResourceHistory {
 
     private static final Set<String> RUNNING = Set.of("0", "8");
 
     private ResourceHistory() {}
 
-    /**
-     * Names of the nodes on which any of these primitives runs, in the order of the base.
-     *
-     * @param promoted only where it is promoted
-     */
+    /** Returns the nodes on which any of the primitives runs, in document order. @param promoted whether to count only the promoted role */
     static List<String> activeNodes(Element cib, List<Element> primitives, boolean promoted) {
         Set<String> ids = new HashSet<>();
         primitives.forEach(primitive -> ids.add(primitive.id()));

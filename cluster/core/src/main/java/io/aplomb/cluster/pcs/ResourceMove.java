@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code pcs resource move, move-with-constraint, ban, clear, relocate clear}. */
+/** Implements {@code pcs resource move, move-with-constraint, ban, clear, relocate clear}. */
 final class ResourceMove {
 
     private static final String RELOCATE = "pcs-relocate-";
@@ -32,12 +32,7 @@ final class ResourceMove {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT);
 
-    /**
-     * What is to be moved.
-     *
-     * @param node empty where none is named
-     * @param until the end of the constraint, empty for none
-     */
+    /** The resource to move. @param node empty if none is named @param until the expiry time of the constraint; empty for none */
     private record Target(Element resource, String node, String until, boolean promoted) {
         String id() {
             return resource.id();
@@ -231,7 +226,7 @@ final class ResourceMove {
                 return TIME.format(end);
             }
         } catch (DateTimeException | ArithmeticException e) {
-            // refused below, as what has no such form
+            // Rejected below, like a malformed duration.
         }
         throw InvalidCommand.because(
                 "cannot %s resource '%s'%nInvalid duration specified: %s%nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations"
@@ -274,7 +269,7 @@ final class ResourceMove {
                 target.promoted());
     }
 
-    /** Adds the constraint against a node, and gives its name. */
+    /** Adds the ban constraint and returns the name of the banned node. */
     private static String ban(Target target, Call call, String what) {
         String node = target.node();
         if (node.isEmpty()) {
@@ -317,11 +312,7 @@ final class ResourceMove {
         return node;
     }
 
-    /**
-     * Adds a constraint.
-     *
-     * @param ids of the constraint, its rule, and the expressions for the node and for the end
-     */
+    /** Adds a constraint. @param ids the ids of the constraint, its rule, the node expression and the expiry expression */
     private static void add(Target target, String node, String score, List<String> ids, Call call) {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", ids.get(0));

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Commands of {@code pcs resource} that only a running cluster can carry out. */
+/** Implements the {@code pcs resource} commands that need a running cluster. */
 final class ResourceRuntime {
 
     private ResourceRuntime() {}
@@ -17,11 +17,7 @@ final class ResourceRuntime {
         return status(call, false);
     }
 
-    /**
-     * {@code status} of resources or of fence devices.
-     *
-     * @param stonith whether of devices
-     */
+    /** Implements {@code status} for resources or fence devices. @param stonith whether to show fence devices */
     static PcsAnswer status(Call call, boolean stonith) {
         call.options().only("-f", "--hide-inactive");
         call.expectWords(0, 2);
@@ -46,7 +42,7 @@ final class ResourceRuntime {
                 || call.cib().find(id, Set.of("tag")).isPresent();
     }
 
-    /** Of pcs 0.9. */
+    /** Implements the pcs 0.9 command {@code show}. */
     static PcsAnswer show(Call call) {
         Options options = call.options();
         options.only("-f", "--full", "--groups", "--hide-inactive");
@@ -132,7 +128,7 @@ final class ResourceRuntime {
         }
     }
 
-    /** {@code debug-start} and the like. */
+    /** Returns the command {@code debug-ACTION}, such as {@code debug-start}. */
     static CommandSet debug(String action) {
         return call -> debug(call, action);
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** {@code pcs resource enable, disable, safe-disable, manage, unmanage}. */
+/** Implements {@code pcs resource enable, disable, safe-disable, manage, unmanage}. */
 final class ResourceSwitch {
 
     private static final String TARGET_ROLE = "target-role";
@@ -37,7 +37,7 @@ final class ResourceSwitch {
                 call);
     }
 
-    /** A clone does not run while what is inside it is stopped, and the other way round. */
+    /** Returns the resources to enable. A clone and its child each run only if both are enabled. */
     private static List<Element> toEnable(Element resource, ResourceTree tree) {
         List<Element> all = new ArrayList<>();
         all.add(resource);
@@ -177,7 +177,7 @@ final class ResourceSwitch {
         return call.done();
     }
 
-    /** All that has to be managed for a resource to be: what is around it and inside it. */
+    /** Returns the resources to manage: the resource, its ancestors and its descendants. */
     private static List<Element> toManage(Element resource, ResourceTree tree) {
         List<Element> all = new ArrayList<>();
         all.add(resource);
@@ -210,7 +210,7 @@ final class ResourceSwitch {
         return call.done();
     }
 
-    /** The primitives: a group or clone that is unmanaged would make what joins it so. */
+    /** Returns the primitives to unmanage. Unmanaging a group or clone itself would also affect members added later. */
     private static List<Element> toUnmanage(Element resource) {
         List<Element> all = new ArrayList<>();
         if (resource.is("bundle")) {

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Resources and what is inside what. */
+/** Queries on the resource hierarchy of a CIB. */
 final class ResourceTree {
 
     static final Set<String> ALL = Set.of("primitive", "group", "clone", "master", "bundle");
     static final Set<String> CLONES = Set.of("clone", "master");
     private static final Set<String> WRAPPERS = Set.of("group", "clone", "master", "bundle");
 
-    /** What the elements are called in messages. */
+    /** The terms for element names in messages. */
     private static final Map<String, String> KINDS =
             Map.of("primitive", "resource", "master", "clone");
 
@@ -26,21 +26,17 @@ final class ResourceTree {
         this.cib = cib;
     }
 
-    /** The resource of this id. */
+    /** Returns the resource with the given id. */
     Optional<Element> find(String id) {
         return cib.find(id, ALL);
     }
 
-    /** The resource of this id; reports that there is none. */
+    /** Returns the resource with the given id, and reports an error if there is none. */
     Optional<Element> find(String id, Reports reports) {
         return find(id, ALL, reports);
     }
 
-    /**
-     * The element of this id, if it is one of these; reports where it is none.
-     *
-     * @param kinds names of elements, a tag perhaps among them
-     */
+    /** Returns the element with the given id if it is of one of the kinds, and reports an error otherwise. @param kinds the element names, possibly including {@code tag} */
     Optional<Element> find(String id, Set<String> kinds, Reports reports) {
         Optional<Element> found = cib.find(id, kinds);
         if (found.isEmpty()) {
@@ -57,7 +53,7 @@ final class ResourceTree {
                 : names + " '" + id + "' does not exist";
     }
 
-    /** The kinds as messages list them. */
+    /** Formats the kinds for a message. */
     static String names(Set<String> kinds) {
         Set<String> names = new TreeSet<>();
         kinds.forEach(kind -> names.add(kindOf(kind)));
@@ -68,11 +64,7 @@ final class ResourceTree {
         return KINDS.getOrDefault(element, element);
     }
 
-    /**
-     * Resources by ids of resources and of tags, each once; reports ids of neither.
-     *
-     * @return in the order of the ids
-     */
+    /** Resolves resource and tag ids to distinct resources, and reports ids that are neither. @return the resources, in the order of the ids */
     List<Element> expand(List<String> ids, Reports reports) {
         Set<String> kinds = new TreeSet<>(ALL);
         kinds.add("tag");
@@ -85,7 +77,7 @@ final class ResourceTree {
         return List.copyOf(found.values());
     }
 
-    /** The same, without reports. */
+    /** Resolves resource and tag ids, ignoring unknown ones. */
     List<Element> expand(List<String> ids) {
         return expand(ids, new Reports(false));
     }
@@ -101,7 +93,7 @@ final class ResourceTree {
         return members;
     }
 
-    /** What is directly inside a resource. */
+    /** Returns the direct children of a resource. */
     static List<Element> inner(Element resource) {
         return switch (resource.name()) {
             case "group" -> resource.children("primitive");
@@ -118,7 +110,7 @@ final class ResourceTree {
                 .toList();
     }
 
-    /** What is inside a resource, at any depth. */
+    /** Returns all descendants of a resource. */
     static List<Element> allInner(Element resource) {
         List<Element> all = new ArrayList<>();
         for (Element child : inner(resource)) {
@@ -128,7 +120,7 @@ final class ResourceTree {
         return all;
     }
 
-    /** The primitives of a resource, itself where it is one. */
+    /** Returns the primitives in a resource, or the resource itself if it is a primitive. */
     static List<Element> primitives(Element resource) {
         if (resource.is("primitive")) {
             return List.of(resource);
@@ -138,12 +130,12 @@ final class ResourceTree {
         return primitives;
     }
 
-    /** The resource that a resource is inside. */
+    /** Returns the parent of a resource. */
     Optional<Element> parent(String id) {
         return cib.parentOf(id).filter(parent -> WRAPPERS.contains(parent.name()));
     }
 
-    /** The clone that a resource is inside, at any depth. */
+    /** Returns the clone that contains a resource, at any depth. */
     Optional<Element> parentClone(String id) {
         Optional<Element> parent = parent(id);
         while (parent.isPresent() && !isClone(parent.get())) {
@@ -156,7 +148,7 @@ final class ResourceTree {
         return CLONES.contains(resource.name());
     }
 
-    /** Whether it is a clone that can be promoted. */
+    /** Returns whether the element is a promotable clone. */
     static boolean isPromotable(Element clone) {
         return clone.is("master")
                 || (clone.is("clone")
@@ -168,15 +160,12 @@ final class ResourceTree {
         return resource.is("primitive") && "stonith".equals(resource.attribute("class"));
     }
 
-    /** Whether any of these ids is a stonith device, or a tag of one. */
+    /** Returns whether any id is a stonith device or a tag that contains one. */
     boolean isAnyStonith(List<String> ids) {
         return expand(ids).stream().anyMatch(ResourceTree::isStonith);
     }
 
-    /**
-     * Whether the cluster manages a resource: neither it, nor what it is inside or what is inside
-     * it, is unmanaged.
-     */
+    /** Returns whether the resource, its ancestors and its descendants are all managed. */
     boolean isManaged(Element resource) {
         List<Element> concerned = new ArrayList<>(allInner(resource));
         concerned.add(resource);

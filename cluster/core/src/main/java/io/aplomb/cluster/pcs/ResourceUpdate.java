@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code pcs resource update} and {@code meta}. */
+/** Implements {@code pcs resource update} and {@code meta}. */
 final class ResourceUpdate {
 
-    /** What is behind the resource. */
+    /** The arguments after the resource id. */
     private record Parts(
             List<String> parameters, List<List<String>> operations, List<String> meta) {}
 
@@ -93,7 +93,7 @@ final class ResourceUpdate {
                 : primitive.withChild(Element.of("operations", Map.of()));
     }
 
-    /** Replaces the first operation of the same name and role. */
+    /** Replaces the first operation with the same name and role. */
     private static void updateOperation(String resource, List<String> words, Call call) {
         if (words.isEmpty()) {
             return;
@@ -141,7 +141,7 @@ final class ResourceUpdate {
         cib.change(id, found -> Pairs.append(found, Pairs.META, new TreeMap<>(meta), cib));
     }
 
-    /** An element of the old name becomes one of today's where it is changed. */
+    /** Converts a legacy {@code master} element to a clone before it is changed. */
     private static void modernise(String id, CibEdit cib) {
         cib.find(id, Set.of("master"))
                 .ifPresent(master -> cib.change(id, found -> References.asClone(found, cib)));

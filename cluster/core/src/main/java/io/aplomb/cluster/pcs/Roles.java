@@ -3,16 +3,16 @@ package io.aplomb.cluster.pcs;
 import java.util.List;
 import java.util.Locale;
 
-/** Roles of resources: the names of today and, before CIB 3.7, those of before. */
+/** Resource role names: the current ones, and the legacy ones used before CIB schema 3.7. */
 final class Roles {
 
-    /** Every name that a command takes, in the order in which messages list them. */
+    /** All names that commands accept, in the order in which messages list them. */
     static final List<String> ALL =
             List.of("Stopped", "Started", "Promoted", "Master", "Unpromoted", "Slave");
 
     private Roles() {}
 
-    /** The first letter upper case, the others lower case. */
+    /** Returns the role with only its first letter in upper case. */
     static String capitalized(String role) {
         return role.isEmpty()
                 ? role
@@ -20,7 +20,7 @@ final class Roles {
                         + role.substring(1).toLowerCase(Locale.ROOT);
     }
 
-    /** The name of today of a capitalized role. */
+    /** Returns the current name of a capitalized role. */
     static String primary(String role) {
         return switch (role) {
             case "Master" -> "Promoted";
@@ -29,11 +29,7 @@ final class Roles {
         };
     }
 
-    /**
-     * The name that a configuration takes.
-     *
-     * @param today whether its schema is 3.7 or later
-     */
+    /** Returns the name to store in a CIB. @param today whether its schema is 3.7 or later */
     static String forCib(String role, boolean today) {
         String primary = primary(role);
         if (today) {
@@ -46,7 +42,7 @@ final class Roles {
         };
     }
 
-    /** Whether it is a name of before. */
+    /** Returns whether the role has a legacy name. */
     static boolean isLegacy(String capitalizedRole) {
         return !primary(capitalizedRole).equals(capitalizedRole);
     }

@@ -6,17 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the command that the next word names.
- *
- * @param path the words that lead here, such as {@code resource group}
- * @param commands by their word
- * @param standard what runs where there is no word; null shows the syntax
- */
+/** Dispatches to the subcommand that the next argument names. @param path the command path so far, such as {@code resource group} @param commands the subcommands by name @param standard the subcommand to run if there is no argument; null to show the usage text */
 record Router(String path, Map<String, CommandSet> commands, @Nullable String standard)
         implements CommandSet {
 
-    /** One that needs a word. */
+    /** Creates a router without a default subcommand. */
     Router(String path, Map<String, CommandSet> commands) {
         this(path, commands, null);
     }

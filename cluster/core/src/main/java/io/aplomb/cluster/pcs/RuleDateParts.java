@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The {@code name=value} parts of a date specification or a duration, checked. */
+/** Parser for the {@code name=value} fields of a date specification or duration. */
 final class RuleDateParts {
 
-    /** pcs takes these; Pacemaker's {@code minutes} and {@code seconds} it does not. */
+    /** The fields that pcs accepts. It rejects Pacemaker's {@code minutes} and {@code seconds}. */
     private static final List<String> NAMES =
             List.of(
                     "hours",
@@ -27,7 +27,7 @@ final class RuleDateParts {
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-    /** What a part of a date specification may be; {@code years} may be anything. */
+    /** The range of each date specification field; {@code years} is unlimited. */
     private static final Map<String, Limits> LIMITS =
             Map.of(
                     "hours", new Limits(0, 23),
@@ -49,17 +49,12 @@ final class RuleDateParts {
         }
     }
 
-    /** Whether a word belongs to the parts, sound or not. */
+    /** Returns whether a token names a date field, whatever its value. */
     static boolean accepts(String word) {
         return NAMES.stream().anyMatch(name -> word.equals(name) || word.startsWith(name + "="));
     }
 
-    /**
-     * The parts of a text.
-     *
-     * @param keyword {@code date-spec} or {@code duration}
-     * @throws RuleSyntaxException for a part that is none
-     */
+    /** Parses the fields. @param keyword {@code date-spec} or {@code duration} @throws RuleSyntaxException if a field is invalid */
     static Map<String, String> parse(String text, String keyword) {
         Map<String, String> parts = new LinkedHashMap<>();
         for (String part : text.strip().split("\\s+", -1)) {

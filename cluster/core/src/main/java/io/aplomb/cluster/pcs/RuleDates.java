@@ -17,12 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Dates of rules: ISO 8601 as Pacemaker takes it ({@code 2026-11-21}, {@code 20261121}, {@code
- * 2026-325}, {@code 2026-W47-6}, {@code 2026-11}, each with or without a time and an offset). Where
- * Pacemaker reads a begin and passes over the rest ({@code 2026-11-21X}), the whole is refused.
- * Without an offset a time is UTC, as in Pacemaker.
- */
+/** Parser for rule dates in ISO 8601, as Pacemaker accepts them ({@code 2026-11-21}, {@code 20261121}, {@code 2026-325}, {@code 2026-W47-6}, {@code 2026-11}, each with an optional time and offset). Trailing text that Pacemaker would ignore ({@code 2026-11-21X}) is rejected. A time without an offset is UTC, as in Pacemaker. */
 final class RuleDates {
 
     private static final Pattern SHAPE =
@@ -52,12 +47,12 @@ final class RuleDates {
 
     private RuleDates() {}
 
-    /** Whether a word is a date. */
+    /** Returns whether the text is a valid date. */
     static boolean isDate(String word) {
         return parse(word).isPresent();
     }
 
-    /** The moment of a date in UTC; empty where the word is none. */
+    /** Parses a date into UTC; empty if it is invalid. */
     static Optional<LocalDateTime> parse(String word) {
         Matcher shape = SHAPE.matcher(word);
         if (!shape.matches()) {
@@ -93,7 +88,7 @@ final class RuleDates {
         return Optional.empty();
     }
 
-    /** Empty for a day that its month does not have. */
+    /** Resolves a date; empty if the day does not exist in its month. */
     private static Optional<LocalDate> resolved(String text, DateTimeFormatter form) {
         try {
             return Optional.of(LocalDate.parse(text, form));

@@ -7,27 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Syntax trees of rules to elements of the configuration. */
+/** Converts rule syntax trees to CIB elements. */
 final class RuleElements {
 
     private final UnaryOperator<String> free;
     private final boolean knowsInteger;
 
-    /**
-     * @param free gives a free id like the one asked for, and takes it
-     * @param knowsInteger whether the schema is 3.5 or later and has the type {@code integer}
-     */
+    /** Creates a converter. @param free reserves and returns an unused id based on the proposed one @param knowsInteger whether the schema is 3.5 or later and so has the type {@code integer} */
     RuleElements(UnaryOperator<String> free, boolean knowsInteger) {
         this.free = free;
         this.knowsInteger = knowsInteger;
     }
 
-    /**
-     * A rule.
-     *
-     * @param id asked for
-     * @throws RuleSyntaxException for a date that is none
-     */
+    /** Converts a rule. @param id the proposed id @throws RuleSyntaxException if a date is invalid */
     Element rule(RuleTerm term, String id) {
         String taken = free.apply(id);
         Map<String, String> attributes = new LinkedHashMap<>();
@@ -44,9 +36,7 @@ final class RuleElements {
         return term.is("and") || term.is("or");
     }
 
-    /**
-     * Conditions joined by the operator of their rule stand in it, others in rules of their own.
-     */
+    /** Adds a term's conditions. Those joined by the rule's own operator are flattened; others become nested rules. */
     private void conditions(RuleTerm term, String ruleId, List<Element> children) {
         if (!isBoolean(term)) {
             children.add(condition(term, ruleId));

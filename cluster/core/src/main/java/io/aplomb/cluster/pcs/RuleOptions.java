@@ -5,15 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What stands before the expression of a location rule.
- *
- * @param values by name, only those given
- * @param expression the words left
- */
+/** The options that precede the expression of a location rule. @param values the specified options, by name @param expression the remaining arguments */
 record RuleOptions(Map<String, String> values, List<String> expression) {
 
-    /** Takes the options at the begin off. */
+    /** Splits off the leading options. */
     static RuleOptions parse(List<String> words, List<String> moreNames) {
         List<String> names = new ArrayList<>(List.of("id", "role", "score", "score-attribute"));
         names.addAll(moreNames);
@@ -30,7 +25,7 @@ record RuleOptions(Map<String, String> values, List<String> expression) {
         return new RuleOptions(values, words.subList(next, words.size()));
     }
 
-    /** A value, empty where it was not given. */
+    /** Returns an option's value, or the empty string if it is absent. */
     String value(String name) {
         return values.getOrDefault(name, "");
     }

@@ -6,17 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Words of a location rule to a syntax tree: {@code defined|not_defined ATTRIBUTE}, {@code
- * ATTRIBUTE eq|ne|lt|gt|lte|gte [TYPE] VALUE}, {@code date gt|lt DATE}, {@code date in_range DATE
- * to DATE}, {@code date in_range DATE to duration PARTS}, {@code date-spec PARTS}, joined by {@code
- * and} and {@code or}, which bind equally strong and from the left, and grouped by parentheses.
- *
- * <p>A parser of top-down operator precedence: each symbol has a binding power and a meaning at the
- * begin of an expression (null) and after one (left). Messages are those of pcs 0.11.5.
- *
- * <p>Source: Pratt, Top Down Operator Precedence, 1973; pcs(8), constraint location rule.
- */
+/** Parser for location rules: {@code defined|not_defined ATTRIBUTE}, {@code ATTRIBUTE eq|ne|lt|gt|lte|gte [TYPE] VALUE}, {@code date gt|lt DATE}, {@code date in_range DATE to DATE}, {@code date in_range DATE to duration PARTS} and {@code date-spec PARTS}. Terms are joined by {@code and} and {@code or}, which have equal precedence and associate to the left, and grouped by parentheses. <p>It is a top-down operator precedence parser: each symbol has a binding power, a meaning at the start of an expression (null denotation) and one after an expression (left denotation). The messages are those of pcs 0.11.5. <p>Source: Pratt, Top Down Operator Precedence, 1973; pcs(8), constraint location rule. */
 final class RuleParser {
 
     private static final List<String> COMPARISONS =
@@ -30,7 +20,7 @@ final class RuleParser {
     private static final String OPEN = "(";
     private static final String CLOSE = ")";
 
-    /** Never a word: a command line has no such character. */
+    /** End-of-input marker. A command line cannot contain this character. */
     private static final String END = "\0";
 
     private static final Map<String, Pattern> TYPE_VALUES =
@@ -56,11 +46,7 @@ final class RuleParser {
         this.tokens = tokens;
     }
 
-    /**
-     * The tree of a rule.
-     *
-     * @throws RuleSyntaxException where the words make none
-     */
+    /** Parses a rule. @throws RuleSyntaxException if the arguments are not a valid rule */
     static RuleTerm parse(List<String> words) {
         RuleParser parser = new RuleParser(tokens(joinDates(separateParentheses(words))));
         RuleTerm rule = parser.expression(0);
@@ -103,7 +89,7 @@ final class RuleParser {
         return separated;
     }
 
-    /** Makes one word of the parts that follow {@code date-spec} or {@code duration}. */
+    /** Joins the fields that follow {@code date-spec} or {@code duration} into one token. */
     private static List<String> joinDates(List<String> words) {
         List<String> joined = new ArrayList<>();
         for (int i = 0; i < words.size(); i++) {
@@ -119,7 +105,8 @@ final class RuleParser {
                 joined.add(String.join(" ", words.subList(i + 1, end)));
             }
             if (end < words.size()) {
-                joined.add(words.get(end)); // pcs takes the word after the parts as it is
+                // pcs copies the token after the fields without inspecting it.
+                joined.add(words.get(end));
             }
             i = end;
         }

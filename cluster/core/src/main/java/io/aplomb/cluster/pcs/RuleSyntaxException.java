@@ -1,6 +1,6 @@
 package io.aplomb.cluster.pcs;
 
-/** The words of a rule make no rule; the message says why, as pcs does. */
+/** Thrown if a rule is syntactically invalid. The message matches pcs's. */
 final class RuleSyntaxException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -9,7 +9,7 @@ final class RuleSyntaxException extends RuntimeException {
         super(message, null, false, false);
     }
 
-    /** What went wrong, for people. */
+    /** Returns the error message, never null. */
     String reason() {
         String message = getMessage();
         return message == null ? "" : message;

@@ -4,15 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A node of the syntax tree of a location rule.
- *
- * @param symbol the operator or type, {@link #LITERAL} for a plain word
- * @param word the plain word, else empty
- * @param operands what the operator stands between or before
- * @param dateParts of a date specification or a duration, in the order given: {@code hours} to
- *     {@code 8-17}
- */
+/** A node in the syntax tree of a location rule. @param symbol the operator or type, or {@link #LITERAL} @param word the text of a literal; otherwise empty @param operands the operator's operands @param dateParts the fields of a date specification or duration, in input order, such as {@code hours} to {@code 8-17} */
 record RuleTerm(
         String symbol, String word, List<RuleTerm> operands, Map<String, String> dateParts) {
 
@@ -44,12 +36,12 @@ record RuleTerm(
         return symbol.equals(wanted);
     }
 
-    /** How a message names it. */
+    /** Returns the text used for this term in messages. */
     String label() {
         return isLiteral() ? word : symbol;
     }
 
-    /** The parts in the order of their names. */
+    /** Returns the date fields sorted by name. */
     Map<String, String> sortedDateParts() {
         return new TreeMap<>(dateParts);
     }

@@ -6,18 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Rules in the words of pcs: in lines for people, and as an expression. */
+/** Formats rules as pcs does: as indented lines, or as a single expression. */
 final class RuleText {
 
     private RuleText() {}
 
-    /**
-     * A rule in lines, the inner ones two spaces deeper each level.
-     *
-     * @param ids whether the ids are shown
-     * @param expired whether to say that its time is over
-     * @param indent of the first line, in spaces
-     */
+    /** Formats a rule as lines, indenting each nested level by two spaces. @param ids whether to show ids @param expired whether to mark the rule as expired @param indent the indentation of the first line, in spaces */
     static List<String> lines(Element rule, boolean ids, boolean expired, int indent) {
         List<String> lines = new ArrayList<>();
         String state = expired ? " (expired)" : "";
@@ -39,7 +33,7 @@ final class RuleText {
         return lines.stream().map(line -> " ".repeat(indent) + line).toList();
     }
 
-    /** A rule as the words that make it, its parts sorted: equal for rules that say the same. */
+    /** Formats a rule as an expression with sorted terms, so that equivalent rules give equal text. */
     static String normalized(Element rule) {
         List<String> parts = new ArrayList<>();
         for (Element child : rule.children()) {
@@ -131,7 +125,7 @@ final class RuleText {
         return bounds(date) + duration;
     }
 
-    /** {@code date in_range A to B}, {@code date gt A}, {@code date in_range A to duration}. */
+    /** Returns {@code date in_range A to B}, {@code date gt A} or {@code date in_range A to duration}. */
     private static String bounds(Element date) {
         List<String> words = new ArrayList<>(List.of("date", date.attribute("operation", "")));
         boolean range = date.attribute("operation", "").equals("in_range");
@@ -149,7 +143,7 @@ final class RuleText {
         return String.join(" ", words);
     }
 
-    /** All attributes but the id as {@code name=value}, sorted; then the id. */
+    /** Returns the attributes other than the id as sorted {@code name=value} tokens, followed by the id. */
     private static List<String> attributes(Element element, boolean ids) {
         List<String> words = new ArrayList<>();
         new TreeMap<>(element.attributes())

@@ -13,16 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Whether the time of a rule is over. Said only of rules with exactly one date expression; of a
- * date specification only where it names years and no phase of the moon, as only then a time comes
- * after which it holds no more.
- *
- * <p>Source: crm_rule(8), {@code --check}.
- */
+/** Determines whether a rule has expired. Only rules with exactly one date expression can expire. A date specification must name years and no moon phase, because only then is there a time after which it never matches. <p>Source: crm_rule(8), {@code --check}. */
 final class RuleTime {
 
-    /** In the order in which they are looked at: the first that does not hold decides. */
+    /** In evaluation order: the first field that does not match decides. */
     private static final Map<String, TemporalField> FIELDS = fields();
 
     private static final Map<String, String> UNITS =
@@ -54,7 +48,7 @@ final class RuleTime {
         return fields;
     }
 
-    /** Whether a rule held once and will hold no more. */
+    /** Returns whether the rule has expired. */
     static boolean isOver(Element rule, OffsetDateTime now) {
         List<Element> dates = new ArrayList<>();
         collect(rule, dates);

@@ -4,33 +4,20 @@ import io.aplomb.cluster.model.Element;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a command asks of the running cluster. The words are checked; names of resources are those
- * of the base the command was run on.
- *
- * <p>Where a text is expected, empty means that it was not given.
- */
+/** A request from a command to the running cluster. The arguments have been validated, and resource names refer to the CIB on which the command ran. Immutable. <p>An empty string means that the value was not specified. */
 public sealed interface RuntimeRequest {
 
-    /** What {@code --wait} waits for, besides the cluster having nothing left to do. */
+    /** The condition that {@code --wait} checks once the cluster is idle. */
     enum Expectation {
-        /** Nothing more. */
+        /** No further condition. */
         SETTLED,
-        /** Each of the resources runs somewhere. */
+        /** Each of the resources runs on some node. */
         RUNNING,
         /** None of the resources runs. */
         STOPPED
     }
 
-    /**
-     * Stores a changed base, then waits until the cluster is settled, and prints where each
-     * resource runs; exit code 1 where that is not what was expected, or not in time.
-     *
-     * @param cib the base to store
-     * @param output for the standard output before waiting
-     * @param resources whose state is printed afterwards
-     * @param timeoutSeconds 0 for no limit but that of pcs, an hour
-     */
+    /** Stores a changed CIB, waits until the cluster is idle, and prints where each resource runs. The exit code is 1 on timeout or if the expectation is not met. @param cib the CIB to store @param output the text for standard output before waiting @param resources the resources whose state is printed afterwards @param timeoutSeconds 0 for pcs's default of one hour */
     record ChangeAndWait(
             Element cib,
             String output,
@@ -38,23 +25,13 @@ public sealed interface RuntimeRequest {
             Expectation expectation,
             long timeoutSeconds)
             implements RuntimeRequest {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public ChangeAndWait {
             resources = List.copyOf(resources);
         }
     }
 
-    /**
-     * Stops resources only where nothing else is touched: the base is changed if the simulation
-     * says that no other resource moves (strict), or that none is stopped or demoted (not strict).
-     *
-     * @param cib the base with the resources disabled
-     * @param resources those and what is inside them
-     * @param simulateOnly prints what would happen, changes nothing
-     * @param brief names of the affected resources only
-     * @param waitSeconds how long to wait until they are stopped, 0 without limit; empty for not at
-     *     all
-     */
+    /** Disables resources only if a simulation shows that no other resource would move (strict), or would be stopped or demoted (not strict). @param cib the CIB with the resources disabled @param resources those resources and their descendants @param simulateOnly whether to only print the effects @param brief whether to print only the names of the affected resources @param waitSeconds how long to wait for them to stop; 0 for no limit, empty for no wait */
     record DisableSafely(
             Element cib,
             List<String> resources,
@@ -63,57 +40,34 @@ public sealed interface RuntimeRequest {
             boolean brief,
             Optional<Long> waitSeconds)
             implements RuntimeRequest {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public DisableSafely {
             resources = List.copyOf(resources);
         }
     }
 
-    /**
-     * Stops a resource, then carries a command out on the base as it is then. Where none of the
-     * primitives runs, the command is carried out at once. Where they do not stop, the command is
-     * not carried out: exit code 1 with {@code Unable to stop: ID before deleting (re-run with
-     * --force to force deletion)}.
-     *
-     * @param cib the base with the resource disabled
-     * @param resource the resource to stop
-     * @param primitives what has to be stopped
-     * @param words of the command
-     */
+    /** Stops a resource, then runs a command on the resulting CIB. If none of the primitives is running, the command runs immediately. If they do not stop, it does not run, and the exit code is 1 with {@code Unable to stop: ID before deleting (re-run with --force to force deletion)}. @param cib the CIB with the resource disabled @param resource the resource to stop @param primitives the primitives that must stop @param words the command to run */
     record StopThenRun(Element cib, String resource, List<String> primitives, List<String> words)
             implements RuntimeRequest {
-        /** Keeps unmodifiable copies. */
+        /** Copies the lists. */
         public StopThenRun {
             primitives = List.copyOf(primitives);
             words = List.copyOf(words);
         }
     }
 
-    /**
-     * Carries a command out that means the node where it was given, which it does not name.
-     *
-     * @param words of the command, to be carried out with the name of that node behind them
-     */
+    /** Runs a command that implicitly targets the local node. @param words the command, to which the local node's name is appended */
     record WithLocalNode(List<String> words) implements RuntimeRequest {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public WithLocalNode {
             words = List.copyOf(words);
         }
     }
 
-    /** Something of the cluster as such, or of its machines. */
+    /** A request to the cluster as a whole or to its machines. */
     record OfCluster(ClusterOrder order) implements RuntimeRequest {}
 
-    /**
-     * Moves a resource for once: stores the base with a constraint, waits until the resource is
-     * there, carries the words out that take the constraint away, waits again. Refused before where
-     * a simulation says that the resource would go back then, or (strict) that others would move.
-     *
-     * @param cib the base with the constraint
-     * @param node where to, empty for away from where it runs
-     * @param timeoutSeconds 0 for no limit but that of pcs, an hour
-     * @param undo the words
-     */
+    /** Moves a resource without leaving a constraint: stores the CIB with a constraint, waits for the move, runs the command that removes the constraint, and waits again. Refused in advance if a simulation shows that the resource would then move back, or (strict) that other resources would move. @param cib the CIB with the constraint @param node the destination; empty for any node other than the current one @param timeoutSeconds 0 for pcs's default of one hour @param undo the command that removes the constraint */
     record MoveResource(
             Element cib,
             String resource,
@@ -123,76 +77,40 @@ public sealed interface RuntimeRequest {
             long timeoutSeconds,
             List<String> undo)
             implements RuntimeRequest {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public MoveResource {
             undo = List.copyOf(undo);
         }
     }
 
-    /**
-     * Stops a resource and starts it again.
-     *
-     * @param node empty for every node; otherwise the resource is a clone
-     * @param timeoutSeconds 0 for what the time-outs of its operations add up to
-     */
+    /** Restarts a resource. @param node the node on which to restart a clone's instance; empty for all nodes @param timeoutSeconds 0 for the sum of the operation timeouts */
     record RestartResource(String resource, String node, long timeoutSeconds)
             implements RuntimeRequest {}
 
-    /**
-     * Runs an agent here and now, whatever the cluster thinks, and prints what it says.
-     *
-     * @param action {@code start stop promote demote monitor}
-     * @param force also where the cluster runs the resource elsewhere
-     */
+    /** Runs an agent action locally, bypassing the cluster, and prints its output. @param action {@code start stop promote demote monitor} @param force whether to run it even if the cluster runs the resource elsewhere */
     record RunAction(String resource, String action, boolean verbose, boolean force)
             implements RuntimeRequest {}
 
-    /**
-     * Prints resources and where they run, as {@code crm_mon} does. On a base from a file too.
-     *
-     * @param id a resource or a tag; empty for all
-     * @param node only what is on this node; empty for all
-     * @param stonith fence devices instead of the others
-     */
+    /** Prints resources and their locations, as {@code crm_mon} does. Also works on a CIB file. @param id a resource or a tag; empty for all @param node restricts the output to this node; empty for all @param stonith whether to show fence devices instead of other resources */
     record ShowResources(String id, String node, boolean hideInactive, boolean stonith)
             implements RuntimeRequest {}
 
-    /**
-     * Forgets failed operations, so that the state is found out anew.
-     *
-     * @param resource empty for all
-     * @param node empty for all
-     * @param operation empty for all
-     * @param interval of the operation, empty for all
-     * @param strict only this resource, not all of the group or the clone it is in
-     */
+    /** Clears failed operations, so that the state is probed again. @param resource empty for all @param node empty for all @param operation empty for all @param interval the operation's interval; empty for all @param strict whether to affect only this resource, not its whole group or clone */
     record ForgetFailures(
             String resource, String node, String operation, String interval, boolean strict)
             implements RuntimeRequest {}
 
-    /**
-     * Forgets all operations, so that the state is found out anew.
-     *
-     * @param resource empty for all
-     * @param node empty for all
-     * @param strict only this resource, not all of the group or the clone it is in
-     */
+    /** Clears the whole operation history, so that the state is probed again. @param resource empty for all @param node empty for all @param strict whether to affect only this resource, not its whole group or clone */
     record ForgetHistory(String resource, String node, boolean strict) implements RuntimeRequest {}
 
-    /**
-     * Moves resources to where they would be if they did not stick to where they are: finds out by
-     * simulation, stores constraints {@code pcs-relocate-RESOURCE}, waits, takes them away.
-     *
-     * @param resources empty for all
-     * @param dryRun only prints the constraints
-     */
+    /** Moves resources to the nodes they would prefer without stickiness: simulates the placement, adds {@code pcs-relocate-RESOURCE} constraints, waits, and removes them. @param resources empty for all @param dryRun whether to only print the constraints */
     record Relocate(List<String> resources, boolean dryRun) implements RuntimeRequest {
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public Relocate {
             resources = List.copyOf(resources);
         }
     }
 
-    /** Prints where resources would be if they did not stick to where they are. */
+    /** Prints where resources would run without stickiness. */
     record ShowRelocation() implements RuntimeRequest {}
 }

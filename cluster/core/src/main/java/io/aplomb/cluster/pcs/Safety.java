@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Warns of settings with which a resource can run twice. */
+/** Warns about settings that allow a resource to run twice. */
 final class Safety {
 
     private static final String FENCING = "stonith-enabled";
@@ -15,11 +15,7 @@ final class Safety {
 
     private Safety() {}
 
-    /**
-     * Reports that nothing keeps two parts of a cluster apart any more.
-     *
-     * @param touched the properties that a command has set or taken away
-     */
+    /** Warns if the configuration no longer protects against split-brain. @param touched the properties that the command set or removed */
     static void warn(Collection<String> touched, Call call) {
         Map<String, String> properties = PropertyCommands.configured(call.cib());
         boolean relevant = touched.contains(FENCING) || touched.contains(POLICY);
@@ -34,12 +30,11 @@ final class Safety {
                     default -> nodes + " nodes";
                 };
         List.of(
-                        "DANGER: nothing keeps a resource from running twice now. Fencing is off"
-                                + " (stonith-enabled=false) and nodes go on without a majority"
-                                + " (no-quorum-policy=ignore): when the "
+                        "DANGER: nothing keeps a resource from running twice now. Fencing is"
+ + " off (stonith-enabled=false) and nodes continue without a majority"
+ + " (no-quorum-policy=ignore): when the "
                                 + who
-                                + " lose sight of each other, each runs everything, and data is"
-                                + " lost.",
+                                + " lose contact with each other, each runs everything, and data is lost.",
                         "Safer, with any third small machine as a witness: 'aplomb quorum witness"
                                 + " add NAME', then 'aplomb property set no-quorum-policy=stop'.",
                         "Safer, with a device that switches nodes off: 'aplomb stonith create NAME"

@@ -2,7 +2,7 @@ package io.aplomb.cluster.pcs;
 
 import java.util.regex.Pattern;
 
-/** Scores: whole numbers and {@code INFINITY}, with or without a sign. */
+/** Validation of scores: integers and {@code INFINITY}, with an optional sign. */
 final class Scores {
 
     static final String INFINITY = "INFINITY";
@@ -15,7 +15,7 @@ final class Scores {
         return SCORE.matcher(text).matches();
     }
 
-    /** Refuses what is no score. */
+    /** Rejects an invalid score. */
     static void require(String text) {
         if (!isScore(text)) {
             throw InvalidCommand.because(
@@ -23,7 +23,7 @@ final class Scores {
         }
     }
 
-    /** Whether a resource is allowed with this score. */
+    /** Returns whether the score is not negative. */
     static boolean allows(String score) {
         return !score.startsWith("-") || score.matches("-0+");
     }

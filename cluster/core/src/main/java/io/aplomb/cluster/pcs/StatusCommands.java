@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code pcs status}: how the cluster stands. Asked of the cluster, or of a file's status. */
+/** Implements {@code pcs status}, for a running cluster or the status section of a file. */
 final class StatusCommands implements CommandSet {
 
     private static final Router ROUTER =
@@ -77,7 +77,7 @@ final class StatusCommands implements CommandSet {
         return show(Subject.DAEMONS, call.words(), call);
     }
 
-    /** A subject without words of its own. */
+    /** Shows a subject that takes no arguments. */
     static PcsAnswer plain(Subject subject, Call call) {
         call.options().only("--output-format");
         call.expectWords(0, 0);
@@ -98,7 +98,7 @@ final class StatusCommands implements CommandSet {
         return show(subject, List.of(), call);
     }
 
-    /** {@code [ID | TAG] [node=NODE] [--hide-inactive]} of resources or fencing devices. */
+    /** {@code [ID | TAG] [node=NODE] [--hide-inactive]}, for resources or fence devices. */
     static PcsAnswer resources(Subject subject, Call call) {
         call.options().only("-f", "--hide-inactive", "--output-format");
         call.expectWords(0, 2);

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** {@code pcs stonith}: devices that switch nodes off. */
+/** Implements {@code pcs stonith}, which manages fence devices. */
 final class StonithCommands implements CommandSet {
 
     private static final String CLASS = "stonith:";
     private static final String WATCHDOG =
-            "SBD is not needed: each node's guard stops its resources when its lease lapses, and"
-                    + " feeds the machine's watchdog where there is one";
+            "SBD is not needed: each node's lease watchdog stops its resources"
+ + " when its lease expires, and feeds the machine's watchdog device if"
+ + " there is one";
 
     private static final Router HISTORY =
             new Router(
@@ -56,7 +57,7 @@ final class StonithCommands implements CommandSet {
                             Map.entry("status", StonithCommands::status)),
                     "status");
 
-    /** Commands that are those of {@code pcs resource}. */
+    /** Commands shared with {@code pcs resource}. */
     private static final Set<String> OF_RESOURCES =
             Set.of("cleanup", "refresh", "failcount", "defaults");
 
@@ -71,7 +72,7 @@ final class StonithCommands implements CommandSet {
         return shared ? new ResourceCommands().run(call) : ROUTER.run(call);
     }
 
-    /** {@code config [--output-format text|cmd|json] [DEVICE...]}, levels behind in text. */
+    /** {@code config [--output-format text|cmd|json] [DEVICE...]}. The text format also lists the levels. */
     private static PcsAnswer config(Call call) {
         boolean text = call.options().outputFormat("cmd", "json", "text").equals("text");
         if (!text) {
@@ -151,7 +152,7 @@ final class StonithCommands implements CommandSet {
                 new ClusterOrder.Fence(call.word(0), call.options().has("--off")), call);
     }
 
-    /** {@code confirm NODE --force}: whoever says so has looked. */
+    /** {@code confirm NODE --force}: the operator asserts that the node is off. */
     private static PcsAnswer confirm(Call call) {
         call.options().only("--force");
         if (call.words().size() != 1) {

@@ -7,17 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What can be set for a fence device: the agent's own parameters, without those that only make
- * sense by hand, and those of the cluster for every device.
- *
- * <p>Source: the manual page pacemaker-fenced(7), and what {@code pcs stonith describe} shows.
- */
+/** Builds the parameter list of a fence device: the agent's parameters, except those for interactive use, plus the cluster's parameters for every device. <p>Source: the manual page pacemaker-fenced(7), and the output of {@code pcs stonith describe}. */
 final class StonithMetadata {
 
     private static final Set<String> BY_HAND = Set.of("help", "version");
 
-    /** Who set {@code action} meant these. */
+    /** The replacements for the deprecated {@code action} parameter. */
     private static final List<String> INSTEAD_OF_ACTION =
             List.of("pcmk_off_action", "pcmk_reboot_action");
 
@@ -26,7 +21,7 @@ final class StonithMetadata {
 
     private StonithMetadata() {}
 
-    /** The metadata of a fence agent as a device has them. */
+    /** Returns a fence agent's metadata, adapted for use as a device. */
     static AgentMetadata of(AgentMetadata agent) {
         Set<String> filledIn = filledIn(agent);
         List<AgentMetadata.Parameter> parameters = new ArrayList<>();
@@ -45,7 +40,7 @@ final class StonithMetadata {
                 agent.actions());
     }
 
-    /** {@code port} and what takes its place: the cluster fills the node in. */
+    /** Returns {@code port} and its replacements, which the cluster sets to the target node. */
     private static Set<String> filledIn(AgentMetadata agent) {
         Map<String, List<String>> newer = new HashMap<>();
         agent.parameters()
@@ -88,7 +83,8 @@ final class StonithMetadata {
                         "pcmk_host_argument",
                         "string",
                         "port",
-                        "The parameter that gets the name of the machine; 'none' for no parameter"));
+                        "The parameter that receives the name of the target node; 'none' for"
+ + " no parameter"));
         parameters.add(
                 everyday(
                         "pcmk_host_map",
@@ -97,45 +93,45 @@ final class StonithMetadata {
         parameters.add(
                 everyday(
                         "pcmk_host_list",
-                        "The machines this device controls, where pcmk_host_check is static-list"));
+                        "The nodes this device controls, if pcmk_host_check is static-list"));
         parameters.add(
                 everyday(
                         "pcmk_host_check",
-                        "How to find out which machines the device controls: dynamic-list asks"
-                                + " it, static-list has pcmk_host_list, status asks for each"
-                                + " machine, none takes every machine for controlled"));
+                        "How to determine which nodes the device controls: dynamic-list"
+ + " queries the device, static-list uses pcmk_host_list, status queries"
+ + " each node's status, none assumes every node"));
         parameters.add(
                 everyday(
                         "pcmk_delay_max",
-                        "A random delay of at most this before fencing, against two nodes that"
-                                + " fence each other at the same moment"));
+                        "The maximum random delay before fencing, which keeps two nodes from"
+ + " fencing each other at the same time"));
         parameters.add(
                 everyday(
                         "pcmk_delay_base",
-                        "A fixed delay before fencing, one for all nodes or node1:1s;node2:5"));
+                        "A fixed delay before fencing, for all nodes or per node as in node1:1s;node2:5"));
         parameters.add(
                 everyday(
                         "pcmk_action_limit",
-                        "The most actions of this device at the same time, -1 for no limit"));
+                        "The maximum number of concurrent actions on this device, -1 for no limit"));
         for (String action : ACTIONS) {
             parameters.add(
                     advanced(
                             "pcmk_" + action + "_action",
                             "string",
                             action,
-                            "What to ask of the device instead of '" + action + "'"));
+                            "The action to run on the device instead of '" + action + "'"));
             parameters.add(
                     advanced(
                             "pcmk_" + action + "_timeout",
                             "time",
                             "60s",
-                            "A time-out for '" + action + "' instead of stonith-timeout"));
+                            "The timeout for '" + action + "' instead of stonith-timeout"));
             parameters.add(
                     advanced(
                             "pcmk_" + action + "_retries",
                             "integer",
                             "2",
-                            "How often to try '" + action + "' within the time-out"));
+                            "The number of attempts for '" + action + "' within the timeout"));
         }
         return parameters;
     }

@@ -3,18 +3,12 @@ package io.aplomb.cluster.pcs;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
 
-/** That {@code pcs resource} was given what {@code pcs stonith} is for, or the other way round. */
+/** Warnings for using {@code pcs resource} on fence devices, or {@code pcs stonith} on other resources. */
 final class StonithMismatch {
 
     private StonithMismatch() {}
 
-    /**
-     * Warns of devices given to a command of {@code pcs resource}, and of resources given to one of
-     * {@code pcs stonith}.
-     *
-     * @param ids of resources, and of tags
-     * @param command such as {@code op add}
-     */
+    /** Warns if the ids do not match the command family. @param ids resource or tag ids @param command the subcommand, such as {@code op add} */
     static void warn(List<String> ids, String command, Call call) {
         List<Element> resources = new ResourceTree(call.cib()).expand(ids);
         if (call.isOfStonith()) {
@@ -26,18 +20,14 @@ final class StonithMismatch {
         }
     }
 
-    /**
-     * The text of the warning.
-     *
-     * @param what such as {@code stonith resources}
-     */
+    /** Returns the warning text. @param what the wrong kind of argument, such as {@code stonith resources} */
     static String of(String what) {
         return "Ability of this command to accept "
                 + what
                 + " is deprecated and will be removed in a future release.";
     }
 
-    /** The same, with the command to use. */
+    /** Returns the warning text with the command to use instead. */
     static String of(String what, String command) {
         return of(what) + " Please use '" + command + "' instead.";
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code pcs tag}: names for several resources. */
+/** Implements {@code pcs tag}. A tag is a name for several resources. */
 final class TagCommands implements CommandSet {
 
     private static final String SECTION = "tags";
@@ -111,7 +111,7 @@ final class TagCommands implements CommandSet {
         return call.printed(String.join("\n", lines(tags)) + "\n");
     }
 
-    /** Tags and what they name. */
+    /** Returns the lines that list tags and their members. */
     static List<String> lines(List<Element> tags) {
         List<String> lines = new ArrayList<>();
         for (Element tag : tags) {
@@ -129,7 +129,7 @@ final class TagCommands implements CommandSet {
         return Elements.find(id, Set.of(TAG), SECTION, call.cib(), call.reports());
     }
 
-    /** {@code delete TAG...}; one that a constraint names stays. */
+    /** {@code delete TAG...}; fails for a tag that a constraint refers to. */
     private static PcsAnswer delete(Call call) {
         call.options().only("-f");
         call.expectWords(1, Integer.MAX_VALUE);
@@ -181,13 +181,13 @@ final class TagCommands implements CommandSet {
                 : tag;
     }
 
-    /** Refuses what a tag cannot name. */
+    /** Reports ids that cannot be added to a tag. */
     static void requireAddable(List<String> ids, Call call) {
         requireOnce(ids, "add", call.reports());
         requireResources(List.copyOf(new LinkedHashSet<>(ids)), call);
     }
 
-    /** Refuses what is to go twice. */
+    /** Reports duplicate ids in a removal list. */
     static void requireRemovable(List<String> ids, Call call) {
         requireOnce(ids, "remove", call.reports());
     }

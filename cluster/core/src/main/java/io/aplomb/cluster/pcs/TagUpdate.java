@@ -7,14 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Changes to what a tag names.
- *
- * @param added in their order
- * @param removed in any
- * @param neighbour beside which the added stand, empty for the end
- * @param after on which side of it
- */
+/** A change to the members of a tag. @param added the ids to add, in order @param removed the ids to remove @param neighbour the member next to which ids are added; empty for the end @param after whether to add after it rather than before */
 record TagUpdate(List<String> added, List<String> removed, String neighbour, boolean after) {
 
     static TagUpdate parse(Call call) {
@@ -42,7 +35,7 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
         return new TagUpdate(added, removed, neighbour, after);
     }
 
-    /** Reports what cannot be, in the order in which pcs does. */
+    /** Reports the errors, in the same order as pcs. */
     void check(String tag, Optional<List<String>> members, Call call) {
         Reports reports = call.reports();
         if (added.isEmpty() && !neighbour.isEmpty()) {
@@ -116,7 +109,7 @@ record TagUpdate(List<String> added, List<String> removed, String neighbour, boo
         }
     }
 
-    /** What the tag names afterwards. */
+    /** Returns the members after the change. */
     List<String> applied(List<String> members) {
         List<String> changed = new ArrayList<>(members);
         List<String> adding = List.copyOf(new LinkedHashSet<>(added));

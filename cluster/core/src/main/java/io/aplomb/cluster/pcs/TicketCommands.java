@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** {@code pcs constraint ticket}: what runs only where a ticket is held. */
+/** Implements {@code pcs constraint ticket}, which makes resources depend on a ticket. */
 final class TicketCommands {
 
     static final String HEADING = "Ticket Constraints:";
@@ -19,7 +19,7 @@ final class TicketCommands {
     private static final String ROLE = "rsc-role";
     private static final Set<String> LOSS_POLICIES = Set.of("fence", "stop", "freeze", "demote");
 
-    /** As the arbitrator of tickets takes them. */
+    /** The ticket names that booth accepts. */
     private static final Pattern NAMES = Pattern.compile("[\\w-]{1,63}");
 
     private TicketCommands() {}

@@ -2,10 +2,10 @@ package io.aplomb.cluster.pcs;
 
 import java.util.Set;
 
-/** A word that may say what it names: {@code regexp%^web}, {@code attrib%rack=1}. */
+/** An argument with an optional type prefix: {@code regexp%^web}, {@code attrib%rack=1}. */
 record TypedWord(String type, String value) {
 
-    /** Takes a word apart; one without a type, or with an empty one, is of the standard type. */
+    /** Parses an argument. A missing or empty prefix selects the default type. */
     static TypedWord parse(String word, Set<String> types, String standard) {
         int percent = word.indexOf('%');
         if (percent < 0) {

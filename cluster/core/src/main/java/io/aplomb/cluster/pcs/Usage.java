@@ -7,19 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The syntax of commands, from {@code usage/WORD.txt}: one command a line, a line that begins with
- * a blank goes on with the one above.
- */
+/** Usage texts, loaded from {@code usage/COMMAND.txt}. Each line is one command; a line that starts with a space continues the previous one. */
 final class Usage {
 
     private Usage() {}
 
-    /**
-     * The commands that begin with these words; all of the first word's where none does.
-     *
-     * @param words empty for the list of first words
-     */
+    /** Returns the usage of the commands that start with the path, or of the whole top-level command if none does. @param words the command path; empty for the list of top-level commands */
     static List<String> of(String words) {
         if (words.isEmpty()) {
             List<String> lines = new ArrayList<>();

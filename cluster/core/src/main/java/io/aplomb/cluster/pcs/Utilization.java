@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** {@code pcs resource utilization}. */
+/** Implements {@code pcs resource utilization}. */
 final class Utilization {
 
     private static final String HEADING = "Resource Utilization:\n";

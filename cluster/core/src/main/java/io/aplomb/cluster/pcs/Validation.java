@@ -8,16 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Complaints about names and values, in the words of pcs. */
+/** Builds pcs's error messages for option names and values. */
 final class Validation {
 
     private Validation() {}
 
-    /**
-     * What is wrong with names that are not among the allowed; empty where all are.
-     *
-     * @param type of the option, such as {@code resource}; may be empty
-     */
+    /** Returns the message for names that are not allowed; empty if all are. @param type the option type, such as {@code resource}; may be empty */
     static List<String> unknownNames(
             Collection<String> given, Collection<String> allowed, String type) {
         List<String> unknown = OptionChecks.unknown(new TreeSet<>(given), allowed);
@@ -26,7 +22,7 @@ final class Validation {
                 : List.of(OptionChecks.invalidNames(unknown, new TreeSet<>(allowed), type));
     }
 
-    /** What is wrong where not all of these are given. */
+    /** Returns the message for missing required names; empty if there are none. */
     static List<String> missingNames(
             Collection<String> given, Collection<String> required, String type) {
         Set<String> missing = new TreeSet<>(required);
@@ -44,7 +40,7 @@ final class Validation {
                         + " missing");
     }
 
-    /** That none of some names is given, where one would do. */
+    /** Returns the message for a set of alternatives of which none is specified. */
     static String missingAlternative(
             Collection<String> names, Collection<String> deprecated, String type) {
         List<String> shown = new ArrayList<>();
@@ -61,11 +57,7 @@ final class Validation {
         return described(type) + "option " + list + " has to be specified";
     }
 
-    /**
-     * That a value is none of those allowed.
-     *
-     * @param hint lists or describes them; may be empty
-     */
+    /** Returns the message for an invalid value. @param hint lists or describes the allowed values; may be empty */
     static String badValue(String name, String value, String hint) {
         return "'"
                 + value
@@ -79,7 +71,7 @@ final class Validation {
         return name + " cannot be empty";
     }
 
-    /** That an option should not be used any more. */
+    /** Returns the message for a deprecated option. */
     static String deprecated(String name, Collection<String> replacedBy, String type) {
         return described(type)
                 + "option '"
@@ -88,12 +80,12 @@ final class Validation {
                 + (replacedBy.isEmpty() ? "" : ", use " + Phrase.list(replacedBy) + " instead");
     }
 
-    /** Whether Pacemaker takes a value for true. */
+    /** Returns whether Pacemaker interprets the value as true. */
     static boolean isTrue(String value) {
         return Set.of("true", "on", "yes", "y", "1").contains(value.toLowerCase(Locale.ROOT));
     }
 
-    /** Reports values that are not there. */
+    /** Reports empty values. */
     static void notEmpty(Map<String, String> values, Reports reports) {
         values.forEach(
                 (name, value) -> {

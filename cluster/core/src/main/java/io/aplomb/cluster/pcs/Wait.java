@@ -4,18 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * What {@code --wait} asks for.
- *
- * @param timeoutSeconds 0 for pcs' own limit
- */
+/** The {@code --wait} option. @param timeoutSeconds 0 for pcs's default limit */
 record Wait(long timeoutSeconds) {
 
-    /**
-     * Whether there is one.
-     *
-     * @throws InvalidCommand where the time is none, or there is no cluster to wait for
-     */
+    /** Parses the option; empty if it is absent. @throws InvalidCommand if the timeout is invalid or there is no running cluster */
     static Optional<Wait> of(Call call) {
         Optional<String> given = call.options().value("--wait");
         if (given.isEmpty()) {
@@ -33,7 +25,7 @@ record Wait(long timeoutSeconds) {
         return Optional.of(new Wait(seconds.getAsLong()));
     }
 
-    /** What a command ends with: the change, and where asked the waiting for it. */
+    /** Returns a command's result: the change, followed by a wait if one was requested. */
     static PcsAnswer finish(
             Optional<Wait> wait,
             List<String> resources,

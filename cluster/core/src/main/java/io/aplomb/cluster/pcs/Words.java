@@ -6,16 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Takes lists of words apart: {@code name=value}, and groups that begin with keywords. */
+/** Parsers for argument lists: {@code name=value} pairs, and groups introduced by keywords. */
 final class Words {
 
     private Words() {}
 
-    /**
-     * The pairs in their order.
-     *
-     * @throws InvalidCommand for a word without {@code =}, or a name with two values
-     */
+    /** Parses pairs, keeping their order. @throws InvalidCommand if an argument has no {@code =}, or a name has two different values */
     static Map<String, String> pairs(List<String> words) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (String word : words) {
@@ -38,7 +34,7 @@ final class Words {
         return pairs;
     }
 
-    /** The pairs, of these names only. */
+    /** Parses pairs and rejects names that are not allowed. */
     static Map<String, String> pairs(List<String> words, Set<String> allowed) {
         Map<String, String> pairs = pairs(words);
         List<String> unknown = new ArrayList<>(pairs.keySet());
@@ -53,7 +49,7 @@ final class Words {
         return pairs;
     }
 
-    /** Refuses words that are there twice. */
+    /** Rejects duplicate arguments. */
     static void unique(List<String> words) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         words.forEach(word -> counts.merge(word, 1, Integer::sum));
@@ -70,24 +66,24 @@ final class Words {
         }
     }
 
-    /** Words in groups, in their order. */
+    /** Arguments grouped by keyword, in input order. */
     record Groups(List<Group> groups) {
 
-        /** One occurrence of a keyword and what follows it. */
+        /** One occurrence of a keyword and the arguments that follow it. */
         record Group(String keyword, List<String> words) {}
 
         boolean has(String keyword) {
             return groups.stream().anyMatch(group -> group.keyword().equals(keyword));
         }
 
-        /** What follows all occurrences of a keyword, joined. */
+        /** Returns the arguments after all occurrences of a keyword, concatenated. */
         List<String> words(String keyword) {
             List<String> words = new ArrayList<>();
             each(keyword).forEach(words::addAll);
             return words;
         }
 
-        /** What follows each occurrence of a keyword. */
+        /** Returns the arguments after each occurrence of a keyword. */
         List<List<String>> each(String keyword) {
             List<List<String>> found = new ArrayList<>();
             for (Group group : groups) {
@@ -98,12 +94,12 @@ final class Words {
             return found;
         }
 
-        /** The words before any keyword. */
+        /** Returns the arguments before the first keyword. */
         List<String> first() {
             return words("");
         }
 
-        /** Refuses a keyword that is there twice. */
+        /** Rejects any of the keywords that occurs more than once. */
         Groups once(Set<String> keywords) {
             for (String keyword : keywords) {
                 if (each(keyword).size() > 1) {
@@ -114,7 +110,7 @@ final class Words {
         }
     }
 
-    /** Words grouped by the keywords; those before the first have the keyword "". */
+    /** Groups arguments by keyword. Those before the first keyword get the empty keyword. */
     static Groups group(List<String> words, Set<String> keywords) {
         List<Groups.Group> groups = new ArrayList<>();
         String keyword = "";

@@ -8,16 +8,12 @@ import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Expressions on the attributes of a node.
- *
- * <p>Source: Pacemaker Explained, "Node Attribute Expressions".
- */
+/** Evaluator for node attribute expressions. <p>Source: Pacemaker Explained, "Node Attribute Expressions". */
 final class AttributeExpressions {
 
     private AttributeExpressions() {}
 
-    /** Never holds where the input names no node. */
+    /** Evaluates an expression. Always false if the input has no node. */
     static boolean holds(Element expression, RuleInput input) {
         Map<String, String> attributes = input.nodeAttributes();
         String name = expression.attribute("attribute");
@@ -54,7 +50,7 @@ final class AttributeExpressions {
         return compare(actual, wanted, type == null ? "string" : type) == 0;
     }
 
-    /** Without a type, numbers with a point are numbers, and others integers. */
+    /** Evaluates an ordering comparison. The default type is number if either value contains a decimal point, otherwise integer. */
     private static boolean ordered(
             @Nullable String actual,
             @Nullable String wanted,
@@ -68,9 +64,7 @@ final class AttributeExpressions {
         return wantedOrder.test(compare(actual, wanted, compared));
     }
 
-    /**
-     * What is not a number of the wanted type is compared as text; of an unknown type all equal.
-     */
+    /** Compares two values. Values that do not parse as the type are compared as strings; with an unknown type, all values are equal. */
     private static int compare(String actual, String wanted, String type) {
         return switch (type.toLowerCase(Locale.ROOT)) {
             case "string" -> actual.compareToIgnoreCase(wanted);
@@ -99,7 +93,7 @@ final class AttributeExpressions {
         return left.getAsDouble() == right.getAsDouble() ? 0 : (int) Math.signum(difference);
     }
 
-    /** Number by number between the points; a part that is missing is 0. */
+    /** Compares dotted versions numerically, part by part. A missing part counts as 0. */
     static int compareVersions(String actual, String wanted) {
         int left = 0;
         int right = 0;
@@ -142,7 +136,7 @@ final class AttributeExpressions {
         };
     }
 
-    /** The text with {@code %0} to {@code %9} replaced by what the pattern's groups matched. */
+    /** Replaces {@code %0} to {@code %9} with the groups that the pattern matched. */
     static String withGroups(String text, RuleInput.Match match) {
         if (match.groups().isEmpty() || text.indexOf('%') < 0) {
             return text;

@@ -15,14 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Expressions on the time: {@code date_expression} with its {@code duration} and {@code date_spec}.
- *
- * <p>Source: Pacemaker Explained, "Date/Time Expressions".
- */
+/** Evaluator for {@code date_expression}, with its {@code duration} and {@code date_spec}. <p>Source: Pacemaker Explained, "Date/Time Expressions". */
 final class DateExpressions {
 
-    /** The last of the units that a duration adds, by the name of its attribute. */
+    /** The time-of-day units of a duration, by attribute name. */
     private static final Map<String, TemporalUnit> SMALL_UNITS =
             Map.of(
                     "hours", ChronoUnit.HOURS,
@@ -58,10 +54,7 @@ final class DateExpressions {
                 : IsoTimes.parse(text, input.now(), input.localZone()).orElse(null);
     }
 
-    /**
-     * The end of what starts then and takes so long. A year more keeps the day of the year, not the
-     * day of the month; what lies beyond all times is the last of them.
-     */
+    /** Adds a duration to a time. Adding years keeps the day of the year, not the day of the month. On overflow, returns the maximum time. */
     private static OffsetDateTime plus(OffsetDateTime start, Element duration) {
         try {
             long years = amount(duration, "years");
@@ -85,7 +78,7 @@ final class DateExpressions {
         }
     }
 
-    /** Amounts that 32 bits do not hold are nothing. */
+    /** Returns a duration field, or 0 if it does not fit in 32 bits. */
     private static long amount(Element duration, String unit) {
         long amount = Numbers.whole(duration.attribute(unit, "")).value();
         return amount == (int) amount ? amount : 0;
@@ -105,7 +98,7 @@ final class DateExpressions {
                 && inRange(spec, "moon", moonPhase(now.toLocalDate()));
     }
 
-    /** A number, or a range either end of which may be open; what is neither restricts nothing. */
+    /** Matches a field against a number or a range, which may be open at either end. An invalid range matches everything. */
     private static boolean inRange(Element spec, String field, int actual) {
         String range = spec.attribute(field);
         if (range == null) {
@@ -133,7 +126,7 @@ final class DateExpressions {
         return number.exact() && number.end() == text.length();
     }
 
-    /** From 0, the new moon, over 4, the full moon, to 7: the rule of the game NetHack. */
+    /** Returns the moon phase from 0 (new) through 4 (full) to 7, using NetHack's algorithm. */
     static int moonPhase(LocalDate date) {
         int golden = date.getYear() % 19 + 1;
         int epact = (11 * golden + 18) % 30;

@@ -8,31 +8,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Name-value sets ({@code instance_attributes}, {@code meta_attributes}, {@code
- * cluster_property_set}, {@code utilization}) to one map.
- *
- * <p>The sets are taken in the order of their scores, the highest first; of equal scores the one
- * that stands <em>last</em> in the text comes first. A set whose rule does not hold is left out.
- * The value met first stays. {@code #default} takes back what a set before gave. References are
- * resolved before: {@link References}.
- *
- * <p>Source: Pacemaker Explained, "Rules" and "Reusing parts of the configuration"; the order of
- * equal scores was observed.
- */
+/** Merges name-value sets ({@code instance_attributes}, {@code meta_attributes}, {@code cluster_property_set}, {@code utilization}) into one map. <p>Sets are processed in descending score order; among equal scores, the <em>last</em> in the document comes first. A set whose rule is false is skipped. The first value for a name wins. {@code #default} removes the value from an earlier set. References must already be resolved by {@link References}. <p>Source: Pacemaker Explained, "Rules" and "Reusing parts of the configuration"; the order of equal scores was observed. */
 public final class NameValues {
 
-    /** What becomes of a value when another set has the same name. */
+    /** Policy for a name that already has a value. */
     public enum Conflict {
-        /** The value that is there stays. */
+        /** Keep the existing value. */
         KEEP,
-        /** The new one takes its place. */
+        /** Replace the existing value. */
         REPLACE
     }
 
     private NameValues() {}
 
-    /** The names and values of these sets; the set with the id given comes before all. */
+    /** Returns the merged values of the sets. The set with id {@code firstSetId} is processed first. */
     public static Map<String, String> unpack(
             List<Element> sets, RuleInput input, String firstSetId) {
         Map<String, String> values = new LinkedHashMap<>();
@@ -40,11 +29,7 @@ public final class NameValues {
         return values;
     }
 
-    /**
-     * Adds the names and values of these sets to a map that may have some.
-     *
-     * @param firstSetId the id, in any case, of the set that comes before all; may be empty
-     */
+    /** Merges the values of the sets into an existing map. @param firstSetId the case-insensitive id of the set to process first; may be empty */
     public static void addTo(
             Map<String, String> values,
             List<Element> sets,
@@ -76,7 +61,7 @@ public final class NameValues {
 
     private static void addPairs(Map<String, String> values, Element set, Conflict conflict) {
         List<Element> children = set.children();
-        // the form before version 1.0 has its pairs one level deeper
+        // The format before Pacemaker 1.0 nests the pairs one level deeper.
         if (!children.isEmpty() && children.getFirst().is("attributes")) {
             children = children.getFirst().children();
         }

@@ -9,14 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Puts what an {@code id-ref} points to in the place of the element that has it, so that nothing
- * behind it needs to know of references.
- *
- * <p>A reference means the element of the same name with that id, anywhere in the tree. A
- * name-value pair may give a name or a value of its own beside its reference. A reference to
- * nothing, or to itself through others, takes its element out.
- */
+/** Replaces each element that has an {@code id-ref} with its target, so that later code need not handle references. <p>The target is the element with the same name and that id, anywhere in the tree. A name-value pair may override the target's name or value. An element with a dangling or circular reference is removed. */
 public final class References {
 
     private record Key(String name, String id) {}
@@ -27,7 +20,7 @@ public final class References {
         index(root);
     }
 
-    /** The tree without references; the same object where it has none. */
+    /** Returns the tree with all references resolved; the same object if it has none. */
     public static Element resolved(Element root) {
         return hasReference(root) ? new References(root).resolve(root, Set.of()) : root;
     }

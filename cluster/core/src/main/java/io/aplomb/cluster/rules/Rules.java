@@ -7,11 +7,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether a rule holds. References to rules are resolved before: {@link References}.
- *
- * <p>Source: Pacemaker Explained, "Rules"; schema rules.rng of 2.1.5.
- */
+/** Evaluator for rules. References must already be resolved by {@link References}. <p>Source: Pacemaker Explained, "Rules"; schema rules.rng of 2.1.5. */
 public final class Rules {
 
     /** Roles in the order in which a rule compares them. */
@@ -35,10 +31,7 @@ public final class Rules {
 
     private Rules() {}
 
-    /**
-     * Whether the rules directly in this element allow it: it has none, or one of them holds. More
-     * than one stands only in the {@code lifetime} of a constraint.
-     */
+    /** Returns whether the element has no direct child rule, or at least one that is true. Only a constraint's {@code lifetime} can have several. */
     public static boolean allow(Element element, RuleInput input) {
         boolean ruled = false;
         for (Element child : element.children()) {
@@ -52,10 +45,7 @@ public final class Rules {
         return !ruled;
     }
 
-    /**
-     * Whether this rule holds: all of its expressions, or one of them where {@code boolean-op} is
-     * {@code or}. A rule without expressions holds unless it is an {@code or}.
-     */
+    /** Returns whether all the rule's expressions are true, or any of them if {@code boolean-op} is {@code or}. An empty rule is true unless it is an {@code or}. */
     public static boolean holds(Element rule, RuleInput input) {
         boolean any = rule.attribute("boolean-op", "and").equalsIgnoreCase("or");
         for (Element expression : rule.children()) {
@@ -80,7 +70,7 @@ public final class Rules {
         };
     }
 
-    /** {@code defined} means a role that only promotable clones have. */
+    /** Evaluates a {@code #role} expression. {@code defined} tests for a role that only promotable clones have. */
     private static boolean roleHolds(Element expression, RuleInput input) {
         Role role = Role.of(input.role());
         if (role == Role.UNKNOWN) {
@@ -97,7 +87,7 @@ public final class Rules {
         };
     }
 
-    /** A class or type that is not named may be any, but a provider that is not named is none. */
+    /** Evaluates a resource expression. An omitted class or type matches anything, but an omitted provider matches only agents without one. */
     private static boolean resourceHolds(Element expression, RuleInput input) {
         RuleInput.Agent agent = input.agent();
         if (agent == null) {

@@ -3,42 +3,27 @@ package io.aplomb.cluster.rules;
 import io.aplomb.base.time.Numbers;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Scores: whole numbers from minus to plus {@link #INFINITY}, which is finite in the arithmetic but
- * absorbs whatever is added to it.
- *
- * <p>Source: Pacemaker Explained, "Scores".
- */
+/** Score arithmetic. Scores are integers between minus and plus {@link #INFINITY}, a finite value that absorbs anything added to it. <p>Source: Pacemaker Explained, "Scores". */
 public final class Scores {
 
-    /** The score that no other outweighs. */
+    /** The maximum score. */
     public static final int INFINITY = 1_000_000;
 
-    /**
-     * What the words of node health stand for (properties node-health-red, -yellow, -green).
-     *
-     * @param red for {@code red}
-     * @param yellow for {@code yellow}
-     * @param green for {@code green}
-     */
+    /** The scores of the node health values (properties node-health-red, -yellow and -green). @param red the score of {@code red} @param yellow the score of {@code yellow} @param green the score of {@code green} */
     public record Colours(int red, int yellow, int green) {
 
-        /** Without a health strategy each of them is nothing. */
+        /** All zero, as without a health strategy. */
         public static final Colours NONE = new Colours(0, 0, 0);
     }
 
     private Scores() {}
 
-    /** The score a text stands for, the words of node health being 0. */
+    /** Parses a score, treating the node health colours as 0. */
     public static int parse(@Nullable String text) {
         return parse(text, Colours.NONE);
     }
 
-    /**
-     * The score a text stands for: {@code INFINITY}, {@code +INFINITY}, {@code -INFINITY} in
-     * capitals, a colour in any case, else the whole number it begins with, cut to plus or minus
-     * {@link #INFINITY}; 0 for null and for a text that begins with no number.
-     */
+    /** Parses a score: upper-case {@code INFINITY}, {@code +INFINITY} or {@code -INFINITY}, a case-insensitive colour, or a leading integer clamped to plus or minus {@link #INFINITY}. Returns 0 for null or any other text. */
     public static int parse(@Nullable String text, Colours colours) {
         if (text == null) {
             return 0;
@@ -61,7 +46,7 @@ public final class Scores {
         return Math.clamp(Numbers.whole(text).value(), -INFINITY, INFINITY);
     }
 
-    /** The sum; minus infinity outweighs plus infinity, and either outweighs every number. */
+    /** Adds two scores. Minus infinity overrides plus infinity, and both override finite values. */
     public static int add(int one, int other) {
         if (one <= -INFINITY || other <= -INFINITY) {
             return -INFINITY;
@@ -72,7 +57,7 @@ public final class Scores {
         return Math.clamp((long) one + other, -INFINITY, INFINITY);
     }
 
-    /** As printed: {@code INFINITY}, {@code -INFINITY}, or the number. */
+    /** Formats a score as {@code INFINITY}, {@code -INFINITY} or a number. */
     public static String print(int score) {
         if (score >= INFINITY) {
             return "INFINITY";

@@ -2,18 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import java.util.List;
 
-/**
- * What was decided for one resource, with all that led to it.
- *
- * @param id as configured, or the name of an instance
- * @param role the role it is to have
- * @param now names of the nodes it is on
- * @param next names of the nodes it is to be on
- * @param wantedStopped its target role is Stopped
- * @param instances how many instances there are to be, 0 for what is no clone
- * @param threshold failures on a node after which it leaves it
- * @param places all nodes it knows of, by name
- */
+/** The placement decision for one resource, with the scores that led to it. Immutable. @param id the configured id, or the name of a clone instance @param role the next role @param now the nodes it currently runs on @param next the nodes it will run on @param wantedStopped whether its target role is Stopped @param instances the configured number of instances; 0 if it is not a clone @param threshold the number of failures after which it leaves a node @param places the score of each candidate node */
 public record Account(
         String id,
         Role role,
@@ -26,34 +15,24 @@ public record Account(
         int threshold,
         List<Place> places) {
 
-    /** Keeps unmodifiable copies. */
+    /** Copies the lists. */
     public Account {
         now = List.copyOf(now);
         next = List.copyOf(next);
         places = List.copyOf(places);
     }
 
-    /**
-     * How it stands with one node.
-     *
-     * @param score the sum the choice was made by
-     * @param failures how often the resource failed there, as far as that still counts
-     * @param contributions in the order in which they were counted
-     */
+    /** The resource's score on one node. @param score the total that decided the placement @param failures the effective fail count on the node @param contributions the parts of the score, in the order they were added */
     public record Place(
             Machine machine, int score, int failures, List<Contribution> contributions) {
 
-        /** Keeps an unmodifiable copy. */
+        /** Copies the list. */
         public Place {
             contributions = List.copyOf(contributions);
         }
     }
 
-    /**
-     * A node and how it is.
-     *
-     * @param fencedFor why it is fenced; empty where it is not
-     */
+    /** The state of a node. @param fencedFor the reason for fencing it; empty if it is not fenced */
     public record Machine(
             String name,
             boolean online,
@@ -64,7 +43,7 @@ public record Account(
             boolean shutdown,
             String fencedFor) {
 
-        /** Whether resources may run there at all. */
+        /** Returns whether the node can run resources. */
         public boolean available() {
             return online && !unclean && !standby && !maintenance && !shutdown;
         }

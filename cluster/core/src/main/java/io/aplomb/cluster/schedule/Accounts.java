@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what was decided in records that may be shown. */
+/** Builds immutable placement traces from the scheduler's working state. */
 final class Accounts {
     private final Cluster cluster;
 

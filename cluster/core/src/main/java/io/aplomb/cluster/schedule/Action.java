@@ -4,17 +4,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One step that may become part of the way: an operation of a resource, or of the cluster. */
+/** A candidate action of the transition: a resource operation or a cluster operation. Mutable while the scheduler runs. */
 final class Action {
 
-    /** What has to be in order before it may be done. */
+    /** The precondition for executing an action. */
     enum Needs {
         NOTHING,
         QUORUM,
         FENCING
     }
 
-    /** In the order in which they were thought of, from 1. */
+    /** The creation sequence number, from 1. */
     final int number;
 
     final String key;
@@ -23,36 +23,36 @@ final class Action {
     final long intervalMs;
     final Map<String, String> meta = new LinkedHashMap<>();
 
-    /** What has to come first; the newest relation is the head. */
+    /** The actions ordered before this one, newest ordering first. */
     @Nullable Input inputs;
 
-    /** What comes after; the newest relation is the head. */
+    /** The actions ordered after this one, newest ordering first. */
     @Nullable Input followers;
 
     @Nullable Node node;
     boolean optional;
     boolean runnable = true;
 
-    /** Nothing is done: it only marks a moment. */
+    /** Whether this is a pseudo-action, which executes nothing and only serves as an ordering point. */
     boolean pseudo;
 
-    /** Done by the cluster itself, so that its node need not be online. */
+    /** Whether the cluster itself performs the action, so its node need not be online. */
     boolean byCluster;
 
     boolean printAlways;
     boolean migrateRunnable;
 
-    /** Enough of its inputs, not all of them, make it runnable. */
+    /** Whether a minimum number of runnable inputs, rather than all, makes it runnable. */
     boolean minRunnable;
 
     boolean reschedule;
 
-    /** A stop that ends a migration which did not come to its end. */
+    /** Whether this is a stop that cleans up an incomplete migration. */
     boolean endsMigration;
 
     boolean inGraph;
 
-    /** It is being looked at; met again, that is a loop. */
+    /** Set while the action is being visited, to detect ordering loops. */
     boolean tracked;
 
     Needs needs = Needs.NOTHING;
@@ -87,7 +87,7 @@ final class Action {
         return wanted != null && wanted == node;
     }
 
-    /** Whether it is of the resource with this name. */
+    /** Returns whether the action belongs to the resource. */
     boolean of(Resource wanted) {
         return resource == wanted;
     }
@@ -101,7 +101,7 @@ final class Action {
         return key + (node == null ? "" : " on " + node);
     }
 
-    /** One relation to another action, in a list that may grow at its head while it is read. */
+    /** An ordering edge to another action, in a linked list that can grow at its head during iteration. */
     static final class Input {
         final Action action;
         final @Nullable Input next;
@@ -122,7 +122,7 @@ final class Action {
         }
     }
 
-    /** Relates two actions; false where they are related in that way already. */
+    /** Orders two actions. Returns false if such an ordering already exists. */
     static boolean order(@Nullable Action first, @Nullable Action then, int kind) {
         if (kind == Kind.NONE || first == null || then == null) {
             return false;

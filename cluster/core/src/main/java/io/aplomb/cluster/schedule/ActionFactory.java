@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes actions, each once. */
+/** Creates actions, reusing an existing one with the same key and node. */
 final class ActionFactory {
     private final Cluster cluster;
 
@@ -18,7 +18,7 @@ final class ActionFactory {
         this.cluster = cluster;
     }
 
-    /** A step of the cluster itself. */
+    /** Returns the cluster-level action with the given key, creating it if necessary. */
     Action ofCluster(String key, String task, @Nullable Node node) {
         Action known = cluster.ofCluster.get(key);
         if (known != null) {
@@ -30,7 +30,7 @@ final class ActionFactory {
         return action;
     }
 
-    /** A moment of the cluster itself. */
+    /** Returns the cluster-level pseudo-action with the given name, creating it if necessary. */
     Action momentOfCluster(String name) {
         Action action = cluster.ofCluster.get(name);
         if (action == null) {
@@ -41,7 +41,7 @@ final class ActionFactory {
         return action;
     }
 
-    /** A moment of a resource, such as that all its members have started. */
+    /** Returns a pseudo-action of a resource, such as "all members have started". */
     Action moment(Resource resource, String task, boolean optional, boolean runnable) {
         Action action = of(resource, Task.key(resource.id, task, 0), task, null, optional);
         action.pseudo = true;
@@ -69,7 +69,7 @@ final class ActionFactory {
         return of(resource, Task.key(resource.id, task, 0), task, node, optional);
     }
 
-    /** The action with this key on this node, made if there is none. */
+    /** Returns the action with the given key on the node, creating it if necessary. */
     Action of(Resource resource, String key, String task, @Nullable Node node, boolean optional) {
         Action action = find(resource, key, node);
         if (action == null) {
@@ -78,7 +78,7 @@ final class ActionFactory {
             resource.actions.addFirst(action);
         }
         if (node(action) && !action.pseudo && !resource.managed && action.intervalMs == 0) {
-            // nobody is to touch it
+            // An unmanaged resource must not be touched.
             action.optional = true;
         } else if (!optional) {
             action.optional = false;
@@ -92,7 +92,7 @@ final class ActionFactory {
         return action.node != null;
     }
 
-    /** What would become of an operation that failed, without making it part of anything. */
+    /** Creates an action without adding it to the transition, to look up its failure handling. */
     Action imagine(Resource resource, String key, String task) {
         return make(resource, key, task, null, true);
     }
@@ -144,7 +144,7 @@ final class ActionFactory {
         }
     }
 
-    /** What the configuration says of the operation. */
+    /** Applies the operation's configuration to the action. */
     private void configure(Action action, Resource resource) {
         Element configured =
                 resource instanceof Primitive primitive
@@ -219,7 +219,7 @@ final class ActionFactory {
         }
     }
 
-    /** Only what concerns the promoted role can be answered by a demotion. */
+    /** Returns whether on-fail=demote is valid, which it is only for promote and promoted-role monitors. */
     private static boolean mayDemote(Action action, Map<String, String> meta) {
         return action.is(Task.PROMOTE)
                 || (action.is(Task.MONITOR)
@@ -227,7 +227,7 @@ final class ActionFactory {
                         && Role.parse(meta.get("role")) == Role.PROMOTED);
     }
 
-    /** Whether the action can be done where it is to be done, as things are. */
+    /** Updates whether the action can currently run on its node. */
     private void refreshRunnable(Action action, boolean forGraph) {
         Resource resource = action.resource;
         if (action.pseudo || resource == null) {

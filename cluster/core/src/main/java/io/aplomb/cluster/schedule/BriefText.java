@@ -5,15 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Resources counted by agent and node, as {@code crm_mon --brief} has them. */
+/** Formats resource counts by agent and node, like {@code crm_mon --brief}. */
 final class BriefText {
     private BriefText() {}
 
-    /**
-     * A line for each agent and node.
-     *
-     * @param of how many there are is told, too, and agents of which nothing runs
-     */
+    /** Returns one line per agent and node. @param of whether to include the totals, and agents with no running resource */
     static List<String> lines(List<Primitive> resources, boolean of) {
         Map<String, Integer> all = new TreeMap<>();
         Map<String, Map<String, Integer>> running = new TreeMap<>();
@@ -45,7 +41,7 @@ final class BriefText {
         return lines;
     }
 
-    /** What runs on one node. */
+    /** Returns one line per agent for the resources running on one node. */
     static List<String> linesOn(List<Primitive> running) {
         Map<String, Integer> all = new TreeMap<>();
         running.forEach(

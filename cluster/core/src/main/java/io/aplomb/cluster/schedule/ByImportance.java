@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The order in which resources choose where capacities are limited: who wants most, first. */
+/** Sorts resources for placement under limited capacity: by priority, then by node scores, highest first. */
 final class ByImportance {
     private final Cluster cluster;
 

@@ -4,10 +4,10 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A node as one resource sees it: how much it would like to be there. */
+/** A node with one resource's score for it. */
 final class Candidate {
 
-    /** Whether a resource is looked for on a node where nobody started it. */
+    /** The {@code resource-discovery} mode: whether the resource is probed on the node. */
     enum Discovery {
         ALWAYS,
         NEVER,
@@ -17,7 +17,7 @@ final class Candidate {
     final Node node;
     int score;
 
-    /** Instances of a clone placed there. */
+    /** The number of clone instances placed on the node. */
     int count;
 
     Discovery discovery = Discovery.ALWAYS;
@@ -38,7 +38,7 @@ final class Candidate {
         score = Scores.add(score, more);
     }
 
-    /** Whether the resource may run there, as far as the node and the score go. */
+    /** Returns whether the node is available and the score is not negative. */
     boolean usable() {
         return score >= 0 && node.available();
     }

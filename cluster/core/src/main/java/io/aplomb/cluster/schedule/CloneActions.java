@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the actions of clones: those of their instances, and the moments of the whole. */
+/** Plans the actions of a clone's instances and the pseudo-actions of the clone itself. */
 final class CloneActions {
     private final ActionFactory actions;
     private final ResourceActions resources;
@@ -17,7 +17,7 @@ final class CloneActions {
         this.notifications = new Notifications(cluster);
     }
 
-    /** What the instances of a clone are up to. */
+    /** Summary of the actions planned for a clone's instances. */
     private static final class Activity {
         boolean starting;
         boolean stopping;
@@ -87,7 +87,7 @@ final class CloneActions {
         }
     }
 
-    /** What was told of one task is settled before anything is told of the other. */
+    /** Orders all notifications for one task before any notification for the other. */
     private static void order(CloneSet clone, String first, String then) {
         Notification one = clone.notifications.get(first);
         Notification other = clone.notifications.get(then);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the instances of a clone their places: where they are as far as possible. */
+/** Assigns clone instances to nodes, keeping them on their current node where possible. */
 final class ClonePlacement {
     private final Cluster cluster;
     private final Placement placement;
@@ -73,7 +73,7 @@ final class ClonePlacement {
             }
             if (placed >= clone.max) {
                 cluster.preferEverywhere(instance, -Scores.INFINITY);
-                // it has no place, which has to be said of its members, too
+                // Place it anyway, so that its members are also marked as unassigned.
                 var _ = placement.place(instance, null);
             } else if (tryPlace(clone, instance, null, everyColocation)) {
                 placed++;
@@ -81,7 +81,7 @@ final class ClonePlacement {
         }
     }
 
-    /** Where an instance may stay, unless enough others stay there already. */
+    /** Returns the instance's current node if it can stay there, or null, for example if the node already has its share of instances. */
     private static @Nullable Node stayingNode(Resource instance, int fairShare) {
         if (instance.runningOn.isEmpty() || !instance.provisional || instance.failed) {
             return null;
@@ -113,7 +113,8 @@ final class ClonePlacement {
         Map<Node, Candidate> before = Candidate.copyOf(instance.allowed);
         Node chosen = placement.place(instance, preferred);
         if (chosen != null && preferred != null && chosen != preferred) {
-            // another place is better: choose again when all that may stay have stayed
+            // Another node is better. Undo, and place it after all instances that can stay have
+            // been placed.
             instance.allowed.clear();
             instance.allowed.putAll(before);
             instance.eachPrimitive(Placement::unassign);
@@ -130,10 +131,7 @@ final class ClonePlacement {
         return true;
     }
 
-    /**
-     * The clone's colocations count for its instances. Where every node gets one, mere preferences
-     * of those that follow would only shuffle them.
-     */
+    /** Copies the clone's colocations to an instance. If every node gets an instance, optional positive colocations are skipped, because they would only shuffle the instances. */
     private static void addColocations(CloneSet clone, Resource instance, boolean all) {
         for (Colocation colocation : clone.withOthers) {
             if (all || colocation.score() < 0 || colocation.mandatory()) {

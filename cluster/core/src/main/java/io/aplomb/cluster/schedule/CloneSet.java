@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Several instances of one resource or group. */
+/** A clone: several instances of one primitive or group. */
 final class CloneSet extends Collective {
     final List<Resource> instances = new ArrayList<>();
     boolean interleave;
@@ -15,13 +15,13 @@ final class CloneSet extends Collective {
     int promotedMax;
     int promotedMaxPerNode;
 
-    /** Instances ever made, those nobody asked for included. */
+    /** The number of instances created, including orphans. */
     int made;
 
-    /** 0 once its instances are in the order of promotion, -1 before. */
+    /** 0 once the instances are sorted in promotion order, -1 before. */
     int promoted = -1;
 
-    /** The notifications of this clone, by task, where it sends some. */
+    /** The clone's notifications by task, if it has notifications enabled. */
     final java.util.Map<String, Notification> notifications = new java.util.LinkedHashMap<>();
 
     CloneSet(String id, Element xml, Map<String, String> meta) {
@@ -33,7 +33,7 @@ final class CloneSet extends Collective {
         return instances;
     }
 
-    /** Whether there is an instance for each node. */
+    /** Returns whether there is one instance per node. */
     boolean isUniversal(int nodes) {
         return max == nodes;
     }

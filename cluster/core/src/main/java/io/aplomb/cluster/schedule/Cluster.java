@@ -17,22 +17,22 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The picture of a cluster that one call of the scheduler works on. */
+/** Mutable working state of one scheduler run. */
 final class Cluster {
     final Element cib;
     final OffsetDateTime now;
     final Settings settings;
     final boolean haveQuorum;
 
-    /** By name. */
+    /** Sorted by name. */
     final List<Node> nodes = new ArrayList<>();
 
     final Map<String, Node> nodesById = new LinkedHashMap<>();
 
-    /** By name in small letters; see {@link #node}. */
+    /** Keyed by lower-case name; see {@link #node}. */
     final Map<String, Node> nodesByName = new LinkedHashMap<>();
 
-    /** Those that stand on their own, by priority. */
+    /** The top-level resources, sorted by priority. */
     final List<Resource> resources = new ArrayList<>();
 
     private final Map<String, Resource> outsideClones = new HashMap<>();
@@ -45,14 +45,14 @@ final class Cluster {
     final List<Colocation> colocations = new ArrayList<>();
     final List<Ordering> orderings = new ArrayList<>();
 
-    /** The newest first. */
+    /** Newest first. */
     final Deque<Action> actions = new ArrayDeque<>();
 
     final Map<String, Action> ofCluster = new LinkedHashMap<>();
     final ScoreLog scores = new ScoreLog();
     final List<FailedOperation> failures = new ArrayList<>();
 
-    /** Entries of monitors whose failure has expired: they are sent again. */
+    /** History entries of monitors whose failure has expired; these monitors are rescheduled. */
     final Set<Element> expiredMonitors = Collections.newSetFromMap(new IdentityHashMap<>());
 
     boolean haveFenceDevice;
@@ -60,7 +60,7 @@ final class Cluster {
     @Nullable Node dc;
     int actionsMade;
 
-    /** Names of resources to their histories' entries, for the text of the status. */
+    /** A failed operation with its history entry, for the status output. */
     record FailedOperation(Resource resource, Node node, Element operation) {}
 
     Cluster(Element cib, OffsetDateTime now, Settings settings) {
@@ -99,7 +99,7 @@ final class Cluster {
                 || (node != null && node.online);
     }
 
-    /** Adds to the score a resource and all in it have for a node. */
+    /** Adds to a node's score for a resource and all its descendants. */
     void prefer(Resource resource, Node node, int score) {
         resource.children().forEach(child -> prefer(child, node, score));
         resource.allowed
@@ -107,7 +107,7 @@ final class Cluster {
                 .add(score);
     }
 
-    /** Adds to the scores a resource and all in it have for all nodes. */
+    /** Adds to every node's score for a resource and all its descendants. */
     void preferEverywhere(Resource resource, int score) {
         nodes.forEach(node -> prefer(resource, node, score));
         if (score == -Scores.INFINITY) {
@@ -115,7 +115,7 @@ final class Cluster {
         }
     }
 
-    /** The resource with this name, wherever it stands; instances are found by their own names. */
+    /** Returns the resource with the given id at any depth, or null. Clone instances are found by their instance names. */
     @Nullable Resource find(String id) {
         Resource plain = outsideClones().get(id);
         if (plain != null) {
@@ -130,7 +130,7 @@ final class Cluster {
         return null;
     }
 
-    /** What is configured outside clones keeps its name, so it need not be looked for each time. */
+    /** Returns an index of the configured resources outside clones, whose names never change. */
     private Map<String, Resource> outsideClones() {
         if (outsideClonesOf != resources.size()) {
             outsideClones.clear();
@@ -160,7 +160,7 @@ final class Cluster {
         return null;
     }
 
-    /** The node of a name, whatever its letters are; null where there is none. */
+    /** Returns the node with the given case-insensitive name, or null. */
     @Nullable Node node(String name) {
         return nodesByName.get(name.toLowerCase(Locale.ROOT));
     }

@@ -4,7 +4,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A resource made of others. */
+/** A resource that contains other resources: a group or a clone. */
 abstract sealed class Collective extends Resource permits Group, CloneSet {
     Collective(String id, Element xml, @Nullable Collective parent, Map<String, String> meta) {
         super(id, xml, parent, meta);

@@ -2,7 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** How the actions of groups and clones depend on those of what they are made of. */
+/** Propagates ordering effects between the actions of groups and clones and those of their members. */
 final class CollectiveActions {
     private final Cluster cluster;
     private final OrderingEffects effects;
@@ -14,7 +14,7 @@ final class CollectiveActions {
         this.placement = new Placement(cluster);
     }
 
-    /** How an action counts, on one node or on the whole. */
+    /** Returns an action's effective flags, on one node or, if the node is null, on all. */
     OrderingEffects.View view(Action action, @Nullable Node node) {
         Resource resource = action.resource;
         return switch (resource) {
@@ -83,7 +83,7 @@ final class CollectiveActions {
         return new OrderingEffects.View(optional, anyRunnable, false);
     }
 
-    /** The task of an instance that something of the whole clone is about. */
+    /** Returns the instance task that corresponds to a clone-level action. */
     private static String originalTask(CloneSet clone, Action action) {
         String task = action.task;
         if (task.equals(Task.NOTIFY) || task.equals("notified")) {

@@ -2,14 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import io.aplomb.cluster.rules.Scores;
 
-/**
- * One resource goes where another is, or where it is not.
- *
- * @param attribute the node attribute in which their places have to agree; {@code #uname} for the
- *     node itself
- * @param dependentRole the role of the dependent this is about; UNKNOWN for any
- * @param influence whether the dependent has a say in where the other goes
- */
+/** A colocation constraint: places a dependent resource with, or apart from, a primary resource. @param attribute the node attribute that must be equal on both nodes; {@code #uname} for the same node @param dependentRole the dependent's role that the constraint applies to; UNKNOWN for any @param influence whether the dependent's preferences affect the primary's placement */
 record Colocation(
         String id,
         String attribute,

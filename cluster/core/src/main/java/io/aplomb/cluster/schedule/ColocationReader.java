@@ -5,7 +5,7 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads which resources go together, and which apart. */
+/** Reader for colocation constraints. */
 final class ColocationReader {
     private final Cluster cluster;
     private final ConstraintReader names;
@@ -52,7 +52,7 @@ final class ColocationReader {
         return Settings.isTrue(text, dependent.critical);
     }
 
-    /** Being started is the least there is, and asks for nothing. */
+    /** Parses a role. Started does not restrict the constraint, so it maps to UNKNOWN. */
     private static Role role(@Nullable String text) {
         Role role = Role.parse(text);
         return role == Role.STARTED ? Role.UNKNOWN : role;
@@ -92,7 +92,7 @@ final class ColocationReader {
             Resource member = members.get(i);
             Resource previous = members.get(i - 1);
             if (score <= 0) {
-                // nobody in the set may be with anybody else in it
+                // Anti-colocate each member with every other member.
                 for (Resource before : members.subList(0, i)) {
                     add(set.id(), score, member, before, role, role, influence);
                 }

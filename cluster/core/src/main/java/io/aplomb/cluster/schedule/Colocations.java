@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Makes colocations count: first for the place of the dependent, then for its role. */
+/** Applies colocations: to the dependent's placement first, then to its role. */
 final class Colocations {
     private final Cluster cluster;
     private final Placement placement;
@@ -19,7 +19,7 @@ final class Colocations {
         this.placement = placement;
     }
 
-    /** Adds a constraint to the cluster and to its two resources. */
+    /** Adds a colocation to the cluster and to both its resources. */
     static void add(Cluster cluster, Colocation colocation) {
         if (colocation.score() == 0) {
             return;
@@ -43,7 +43,7 @@ final class Colocations {
         }
     }
 
-    /** The one leaves a node before the other comes there. */
+    /** Orders the first resource to leave a node before the second arrives. */
     private static void keepApart(
             Cluster cluster, Resource first, Role firstRole, Resource then, Role thenRole) {
         List<String> leaving =
@@ -66,7 +66,7 @@ final class Colocations {
         }
     }
 
-    /** By the priority of the other resource, clones first, then by name. */
+    /** Inserts a colocation, sorted by the other resource's priority, then its type (clones first), then the constraint id. */
     static void insert(
             List<Colocation> list, Colocation added, Function<Colocation, Resource> other) {
         Comparator<Colocation> order =
@@ -99,7 +99,7 @@ final class Colocations {
         ROLE
     }
 
-    /** Makes a constraint count for its dependent, whatever the two are made of. */
+    /** Applies a colocation to its dependent, for any combination of resource types. */
     void apply(Resource dependent, Resource primary, Colocation colocation) {
         switch (dependent) {
             case Primitive primitive -> applyTo(primitive, primary, colocation);
@@ -289,7 +289,7 @@ final class Colocations {
                 }
             }
         }
-        // promoted with promoted is no reason not to run at all
+        // A promoted-with-promoted colocation must not prevent the dependent from starting.
         boolean bothPromoted =
                 colocation.dependentRole() == Role.PROMOTED
                         && colocation.primaryRole() == Role.PROMOTED;

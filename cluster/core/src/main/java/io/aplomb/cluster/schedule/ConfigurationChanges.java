@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds what runs otherwise than it is configured now, and plans to put that right. */
+/** Detects resources and operations whose configuration changed since they ran, and plans the restarts, reloads and cancellations. */
 final class ConfigurationChanges {
     private static final String REASON = "resource definition change";
 
@@ -159,7 +159,7 @@ final class ConfigurationChanges {
                 && (task.equals(Task.MONITOR)
                         || task.equals(Task.MIGRATE_FROM)
                         || task.equals(Task.PROMOTE))) {
-            // what counts is what it would be started with
+            // Compare against the parameters of the start operation.
             task = Task.START;
         }
         switch (digests.change(resource, node, operation, task)) {

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Reads a picture of the cluster from its information base: what is configured, then what is. */
+/** Builds the scheduler's working state from a CIB: first the configuration, then the status. */
 final class ConfigurationReader {
     private ConfigurationReader() {}
 
@@ -32,7 +32,7 @@ final class ConfigurationReader {
                                         Settings.isTrue(cib.attribute("have-quorum"), false)
                                                 || Settings.isTrue(
                                                         cib.attribute("no-quorum-panic"), false)));
-        // a node whose watchdog, or lease, ends it is as good as fenced
+        // Self-fencing by watchdog or lease expiry counts as a fence device.
         cluster.haveFenceDevice =
                 cluster.settings.haveWatchdog()
                         || "aplomb".equals(properties.get("cluster-infrastructure"));
@@ -85,7 +85,7 @@ final class ConfigurationReader {
                 element.attribute("type", "member"));
     }
 
-    /** Adds what an element with {@code instance_attributes} says of a node. */
+    /** Adds the node attributes from an element's {@code instance_attributes}. */
     static void addAttributes(
             Cluster cluster, Node node, Element element, NameValues.Conflict conflict) {
         node.attributes.put("#uname", node.name);
@@ -132,7 +132,7 @@ final class ConfigurationReader {
         }
     }
 
-    /** Sorts resources by priority; equal ones stay in the order of the text. */
+    /** Sorts resources by descending priority, keeping document order among equals. */
     static void sortByPriority(List<? extends Resource> resources) {
         resources.sort(Comparator.comparingInt(resource -> -resource.priority));
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads constraints, each kind by its own reader. */
+/** Reads the constraints, delegating to one reader per type. */
 final class ConstraintReader {
     private final Cluster cluster;
 
@@ -16,7 +16,7 @@ final class ConstraintReader {
         this.cluster = cluster;
     }
 
-    /** Only what says where resources may run. */
+    /** Reads only the location constraints. */
     void readLocations() {
         LocationReader locations = new LocationReader(cluster, this);
         for (Element constraint : cluster.configuration("constraints").children("rsc_location")) {
@@ -73,7 +73,7 @@ final class ConstraintReader {
         return true;
     }
 
-    /** The resource that a constraint names; a part of a clone stands for the clone. */
+    /** Returns the resource that a constraint names. A name within a clone resolves to the clone. */
     @Nullable Resource resource(@Nullable String id) {
         if (id == null) {
             return null;
@@ -93,7 +93,7 @@ final class ConstraintReader {
         return members;
     }
 
-    /** What a tag or a template stands for. */
+    /** Returns the resource ids of a tag or template, or null if the id is neither. */
     @Nullable List<String> several(String id) {
         if (resource(id) != null) {
             return null;
@@ -102,7 +102,7 @@ final class ConstraintReader {
         return byTemplate != null ? byTemplate : cluster.tags.get(id);
     }
 
-    /** The constraint with tags and templates written out: in its sets, or as sets of their own. */
+    /** Returns the constraint with tags and templates expanded, within its sets or into new sets. */
     private Element withSets(
             Element constraint,
             String one,

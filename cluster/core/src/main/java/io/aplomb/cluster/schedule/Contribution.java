@@ -1,33 +1,27 @@
 package io.aplomb.cluster.schedule;
 
-/**
- * One thing that spoke for or against a node, noted when it was counted.
- *
- * @param name the constraint or the resource it comes from; empty where the cause says all
- * @param node the name of the node
- * @param score what it added; -INFINITY where it forbids
- */
+/** One component of a node's score, recorded when it was applied. @param name the constraint or resource it comes from; empty if the cause needs no name @param node the node name @param score the amount added; -INFINITY for a ban */
 public record Contribution(Cause cause, String name, String node, int score) {
 
-    /** What kind of thing speaks for or against a node. */
+    /** The source of a score component. */
     public enum Cause {
         /** A location constraint; the name is its id. */
         LOCATION,
-        /** How well the node is; the name is the strategy. */
+        /** Node health; the name is the health strategy. */
         HEALTH,
-        /** It is there already. */
+        /** The resource already runs on the node. */
         STICKINESS,
-        /** It failed there too often; the name is the resource that did. */
+        /** The migration threshold was reached; the name is the failed resource. */
         FAILURES,
-        /** A colocation that the resource has to follow; the name is its id. */
+        /** A colocation in which the resource is the dependent; the name is its id. */
         COLOCATION,
-        /** A resource that wants to be with this one; the name is that resource. */
+        /** The preference of a dependent resource; the name is that resource. */
         FOLLOWER,
-        /** A ticket is not held; the name is the ticket. */
+        /** A ticket is not granted; the name is the ticket. */
         TICKET,
-        /** The node has not room enough left. */
+        /** The node has insufficient capacity. */
         CAPACITY,
-        /** It is kept for the node that was shut down in good order. */
+        /** The resource is locked to a node that was shut down cleanly. */
         SHUTDOWN_LOCK
     }
 }

@@ -4,7 +4,7 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.List;
 import java.util.Map;
 
-/** What speaks for and against nodes before resources are placed. */
+/** Applies the node scores that precede placement: health, locations, stickiness, failures and shutdown locks. */
 final class Criteria {
     private final Cluster cluster;
     private final FailCounts failures;
@@ -14,7 +14,7 @@ final class Criteria {
         this.failures = new FailCounts(cluster);
     }
 
-    /** How well nodes are. */
+    /** Applies node health scores. */
     void applyHealth() {
         String strategy = cluster.settings.healthStrategy();
         if (strategy.equals("none")) {
@@ -82,7 +82,7 @@ final class Criteria {
         }
     }
 
-    /** What is cleared in this transition no longer counts. */
+    /** Returns whether this transition clears the resource's failures on the node. */
     private static boolean isForgiven(Primitive resource, Node node) {
         String key = Task.key(resource.id, Task.CLEAR_FAILURES, 0);
         return !ActionFactory.all(resource, key, node).isEmpty();
@@ -98,7 +98,7 @@ final class Criteria {
         for (Resource child : resource.children()) {
             apply(child, location, forNext);
             if (resource instanceof Group group && group.colocated) {
-                // the first member's scores stand for all
+                // Only the first member gets the scores, on behalf of the whole group.
                 Map<Node, Integer> zeros = new java.util.LinkedHashMap<>();
                 scores.keySet().forEach(node -> zeros.put(node, 0));
                 forNext = zeros;
@@ -129,7 +129,7 @@ final class Criteria {
                 });
     }
 
-    /** Being where one is counts for something. */
+    /** Adds the stickiness to the resource's current node. */
     private void applyStickiness(Primitive resource) {
         if (!resource.managed || resource.stickiness < 1 || resource.runningOn.size() != 1) {
             return;
@@ -151,7 +151,7 @@ final class Criteria {
         }
     }
 
-    /** A resource waits for its node that was shut down in good order. */
+    /** Locks a resource to its node if that node is, or was, shut down cleanly. */
     private void applyLock(Primitive resource) {
         if (resource.cloneSet() != null) {
             return;

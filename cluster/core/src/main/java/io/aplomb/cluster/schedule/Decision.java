@@ -4,7 +4,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.List;
 import java.util.Optional;
 
-/** What the scheduler decided. */
+/** The result of a scheduler run. Not thread-safe. */
 public final class Decision {
     private final Cluster cluster;
     private final Graph graph;
@@ -16,27 +16,27 @@ public final class Decision {
         this.before = before;
     }
 
-    /** The status it was decided on, as text. */
+    /** Returns the cluster status before the transition, as text. */
     public String statusBefore() {
         return before;
     }
 
-    /** What will be done, a line for each resource. */
+    /** Returns the transition summary, one line per resource. */
     public String summary() {
         return SummaryText.of(cluster);
     }
 
-    /** The state that was decided on. */
+    /** Returns the CIB that the decision was based on. */
     public Element cib() {
         return cluster.cib;
     }
 
-    /** Whether there is nothing to do. */
+    /** Returns whether the transition has no actions. */
     public boolean isEmpty() {
         return graph.synapses().isEmpty();
     }
 
-    /** The way, gone on paper. */
+    /** Simulates the execution of the transition. */
     public Outcome simulate(List<String> failing) {
         Simulation simulation = new Simulation(cluster, graph, failing);
         simulation.run();
@@ -44,62 +44,45 @@ public final class Decision {
                 simulation.text(), simulation.cib(), simulation.told(), simulation.complete());
     }
 
-    /**
-     * What a simulation came to.
-     *
-     * @param text the actions in their order
-     * @param cib the information base then
-     * @param told the same with the entries crm_simulate writes for cancelled operations: it takes
-     *     them for signs of life, and tells the status from them
-     * @param complete whether no action was left waiting
-     */
+    /** The result of a simulation. @param text the executed actions, in order @param cib the resulting CIB @param told the resulting CIB plus the entries that crm_simulate writes for cancelled operations; it treats them as evidence that the resource is active when it prints the status @param complete whether every action was executed */
     public record Outcome(String text, Element cib, Element told, boolean complete) {}
 
-    /**
-     * The scores by which places were chosen, and what is left of capacities, a line each.
-     *
-     * @param scores whether those of scores are wanted
-     * @param utilization whether those of capacities are wanted
-     */
+    /** Returns the placement scores and the remaining capacities, one per line. @param scores whether to include the scores @param utilization whether to include the capacities */
     public List<String> scores(boolean scores, boolean utilization) {
         return cluster.scores.texts(scores, utilization);
     }
 
-    /** The way as Pacemaker's controller would get it: {@code transition_graph}. */
+    /** Returns the transition as Pacemaker's {@code transition_graph} XML. */
     public Element graphXml() {
         return GraphXml.of(cluster, graph);
     }
 
-    /** The way, in steps that stand for themselves. */
+    /** Returns the transition as self-contained steps. */
     public List<Step> steps() {
         return Steps.of(cluster, graph);
     }
 
-    /**
-     * The way as a picture in the DOT language.
-     *
-     * @param all whether also to show what will not be done
-     */
+    /** Returns the transition graph in the DOT language. @param all whether to include actions that will not be executed */
     public String graphDot(boolean all) {
         return GraphDot.of(cluster, graph, all);
     }
 
-    /** What was decided for each resource that stands on its own, and why. */
+    /** Returns the placement trace of each top-level resource. */
     public List<Account> accounts() {
         return new Accounts(cluster).all();
     }
 
-    /** What was decided for a resource and why; empty where there is none of that name. */
+    /** Returns the placement trace of a resource, or empty if there is none with that name. */
     public Optional<Account> account(String resource) {
         return Optional.ofNullable(new Accounts(cluster).of(resource));
     }
 
-    /** The nodes and how they are. */
+    /** Returns the state of each node. */
     public List<Account.Machine> machines() {
         return new Accounts(cluster).machines();
     }
 
-    /** Whether enough nodes are together to decide anything. */
+    /** Returns whether the cluster has quorum. */
     public boolean hasQuorum() {
         return cluster.haveQuorum;
     }

@@ -15,12 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether an operation was done with the parameters of today: histories keep a digest of them.
- *
- * <p>Source: Pacemaker Explained, "Operation history": {@code op-digest}, {@code
- * op-restart-digest}.
- */
+/** Detects parameter changes by comparing the digests in the operation history with the current configuration. <p>Source: Pacemaker Explained, "Operation history": {@code op-digest}, {@code op-restart-digest}. */
 final class Digests {
     private static final Set<String> LEFT_OUT =
             Set.of(
@@ -40,13 +35,13 @@ final class Digests {
     enum Change {
         NONE,
         UNKNOWN,
-        /** Something that a reload, if there is one, can deal with. */
+        /** A change that a reload can apply, if the agent supports it. */
         ANY,
-        /** Something that only a restart can deal with. */
+        /** A change that requires a restart. */
         RESTART
     }
 
-    /** What changed since the entry was made; the task is that whose parameters count. */
+    /** Returns how the parameters of the given task changed since the history entry was written. */
     Change change(Primitive resource, Node node, Element entry, String task) {
         Change change = openChange(resource, node, entry, task);
         return change != Change.NONE && onlySecretsChanged(resource, node, entry)
@@ -54,7 +49,7 @@ final class Digests {
                 : change;
     }
 
-    /** In a state given away for simulation, passwords are blotted out: they are no change. */
+    /** Returns whether only private parameters differ. They are masked in a CIB that was sanitized for simulation. */
     private boolean onlySecretsChanged(Primitive resource, Node node, Element entry) {
         String digest = entry.attribute("op-secure-digest");
         if (digest == null) {
@@ -90,7 +85,7 @@ final class Digests {
                 : Change.ANY;
     }
 
-    /** The digest that an operation started now gets. */
+    /** Returns the digest of an operation with the current parameters. */
     String digest(Primitive resource, Node node, String task, long intervalMs) {
         return digest(parameters(resource, node, task, intervalMs));
     }
@@ -119,7 +114,7 @@ final class Digests {
                 resource, Task.key(resource.id, task, intervalMs), task, intervalMs, true);
     }
 
-    /** How long one run of an operation may take, in milliseconds. */
+    /** Returns the timeout of one run of an operation, in milliseconds. */
     long timeout(Primitive resource, Node node, String task, long intervalMs) {
         Element op = configured(resource, task, intervalMs);
         RuleInput input =

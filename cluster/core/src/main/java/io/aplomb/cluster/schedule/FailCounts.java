@@ -6,15 +6,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How often resources failed on nodes: the attributes {@code
- * fail-count-RESOURCE#OPERATION_INTERVAL}.
- *
- * <p>Source: Pacemaker Explained, "Failure Response"; Pacemaker Administration, "Clearing
- * failures".
- */
+/** Reads fail counts from the node attributes {@code fail-count-RESOURCE#OPERATION_INTERVAL}. <p>Source: Pacemaker Explained, "Failure Response"; Pacemaker Administration, "Clearing failures". */
 final class FailCounts {
-    /** Since this version of the feature set failures are counted for each operation by itself. */
+    /** The first feature set version that counts failures per operation. */
     private static final int[] PER_OPERATION_SINCE = {3, 0, 13};
 
     private static final String COUNT = "fail-count-";
@@ -28,15 +22,10 @@ final class FailCounts {
         this.perOperation = perOperation(cluster.cib.attribute("crm_feature_set", ""));
     }
 
-    /**
-     * Failures of a resource on a node.
-     *
-     * @param count INFINITY at most
-     * @param lastS when it last failed, in seconds since 1970; 0 where that is not known
-     */
+    /** The failures of a resource on a node. @param count the fail count, at most INFINITY @param lastS the time of the last failure, in seconds since the epoch; 0 if unknown */
     record Failures(int count, long lastS) {}
 
-    /** All failures that are remembered. */
+    /** Returns all recorded failures. */
     Failures all(Primitive resource, Node node) {
         if (node.attributes.keySet().stream().noneMatch(FailCounts::tellsOfFailure)) {
             return new Failures(0, 0);
@@ -59,7 +48,7 @@ final class FailCounts {
         return attribute.startsWith(COUNT) || attribute.startsWith(TIME);
     }
 
-    /** The failures that still count, as {@code failure-timeout} has it. */
+    /** Returns the failures that have not expired under {@code failure-timeout}. */
     Failures effective(Primitive resource, Node node, @Nullable Element operation) {
         Failures all = all(resource, node);
         if (all.count > 0
@@ -71,7 +60,7 @@ final class FailCounts {
         return all;
     }
 
-    /** Whether the resource has failed here so often that it may not stay. */
+    /** Returns whether the resource has reached its migration threshold on the node. */
     boolean overThreshold(Primitive resource, Node node) {
         if (resource.migrationThreshold == 0 || resource.failureIgnored) {
             return false;
@@ -80,7 +69,7 @@ final class FailCounts {
         return count > 0 && count >= resource.migrationThreshold;
     }
 
-    /** A failure that blocks never expires. */
+    /** Returns whether an operation with on-fail=block has failed. Such a failure never expires. */
     private boolean isBlocking(Primitive resource, Node node, @Nullable Element operation) {
         for (Element configured : resource.operations) {
             if (!"block".equals(configured.attribute("on-fail"))) {

@@ -2,7 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import io.aplomb.cluster.model.Element;
 
-/** Failures that are so old that they no longer count ({@code failure-timeout}). */
+/** Expires failures that are older than {@code failure-timeout}. */
 final class FailureExpiry {
     private final Cluster cluster;
     private final FailCounts counts;
@@ -16,7 +16,7 @@ final class FailureExpiry {
         this.digests = new Digests(cluster);
     }
 
-    /** Whether an entry is forgotten; its failure count is then cleared. */
+    /** Returns whether a history entry has expired, and schedules the clearing of its fail count if appropriate. */
     boolean isExpired(Primitive resource, Node node, Element entry) {
         boolean lastFailure = entry.id().endsWith("_last_failure_0");
         boolean expired = false;
@@ -59,7 +59,7 @@ final class FailureExpiry {
         return expired;
     }
 
-    /** What failed with other parameters may succeed with these. */
+    /** Returns whether the parameters changed since the failure, in which case a retry may succeed. */
     private boolean parametersChanged(Primitive resource, Node node, Element entry) {
         String task = History.task(entry);
         if (!task.equals(Task.START) && !task.equals(Task.MONITOR)) {
@@ -71,7 +71,7 @@ final class FailureExpiry {
         };
     }
 
-    /** The failure expired, the monitor goes on: it is sent again. */
+    /** Marks a monitor whose failure has expired for rescheduling. */
     void rescheduled(Element entry) {
         if (entry.attribute("op-digest") != null) {
             cluster.expiredMonitors.add(entry);

@@ -2,7 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** Asks for nodes to be fenced. */
+/** Creates fencing actions. */
 final class Fencing {
     private final Cluster cluster;
     private final ActionFactory actions;
@@ -12,7 +12,7 @@ final class Fencing {
         this.actions = new ActionFactory(cluster);
     }
 
-    /** From now on the node cannot be trusted; it is fenced, where that is possible. */
+    /** Marks a node as unclean, so that it is fenced if possible. */
     void markUnclean(Node node, String reason, boolean delayed) {
         if (node.unclean) {
             return;
@@ -21,7 +21,7 @@ final class Fencing {
         var _ = request(node, null, true, reason, delayed);
     }
 
-    /** The fencing of a node with this operation, or the one that is configured. */
+    /** Returns the action that fences a node with the given operation, or with the configured one if that is null. */
     Action request(
             Node node,
             @Nullable String operation,

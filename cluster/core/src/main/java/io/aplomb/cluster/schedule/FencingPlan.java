@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Plans which nodes are fenced and which shut down, and what waits for that. */
+/** Plans node fencing and shutdowns, and orders other actions relative to them. */
 final class FencingPlan {
     private final Cluster cluster;
     private final Fencing fencing;
@@ -49,7 +49,7 @@ final class FencingPlan {
         }
     }
 
-    /** The node that leads goes last, so that nobody has to take over in between. */
+    /** Orders the leader's fencing or shutdown last, to avoid an election during the transition. */
     private void orderLast(Action ofDc, List<Action> fences, List<Action> shutdowns) {
         if (ofDc.is(Task.SHUTDOWN)) {
             shutdowns.reversed().forEach(shutdown -> Action.order(shutdown, ofDc, Kind.ORDERED));
@@ -106,7 +106,7 @@ final class FencingPlan {
                 case NOTHING -> {}
                 case FENCING -> Action.order(fence, action, Kind.ORDERED);
                 case QUORUM -> {
-                    // it may be there; nobody was left to ask
+                    // The resource was never probed on the lost node, so it may be running there.
                     if (action.is(Task.START)
                             && node != null
                             && resource.allowed.containsKey(node)
@@ -125,7 +125,7 @@ final class FencingPlan {
                         && clone.knownOn.contains(node));
     }
 
-    /** A fenced node runs nothing: its stops and demotions have happened by that. */
+    /** Turns the stops and demotions on a fenced node into pseudo-actions, because fencing implies them. */
     private void implyStops(Primitive resource, Action fence) {
         Node node = fence.node;
         if (node == null) {
@@ -159,7 +159,7 @@ final class FencingPlan {
         }
     }
 
-    /** What needs its node unfenced waits for that. */
+    /** Orders an action after the unfencing of its node, if the resource requires that. */
     void orderAfterUnfencing(Primitive resource, @Nullable Node node, Action action, int kind) {
         boolean concerned = (resource.fenceDevice && cluster.unfencing) || resource.needsUnfencing;
         if (!concerned || node == null) {
@@ -178,7 +178,7 @@ final class FencingPlan {
         return since != null && !since.equals("0");
     }
 
-    /** Has a node unfenced, for a device that changed or a node that never was. */
+    /** Schedules unfencing, after a device changed or for a node that was never unfenced. */
     void requireUnfencing(
             @Nullable Resource device,
             @Nullable Node node,

@@ -2,13 +2,9 @@ package io.aplomb.cluster.schedule;
 
 import java.util.List;
 
-/** The way: steps, each with those that have to be done before it. */
+/** The transition graph: actions, each with the actions that must precede it. */
 record Graph(List<Synapse> synapses) {
 
-    /**
-     * One step.
-     *
-     * @param priority a step of lower priority is left out where one of a higher failed
-     */
+    /** One action of the graph. @param priority the action is skipped if one of higher priority fails */
     record Synapse(Action action, List<Action> inputs, int priority) {}
 }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Takes into the graph what is needed and can be done. */
+/** Builds the transition graph from the actions that are required and runnable. */
 final class GraphBuilder {
     private final Cluster cluster;
     private final Notifications notifications;
@@ -73,7 +73,7 @@ final class GraphBuilder {
         synapses.add(new Graph.Synapse(action, triggers, priority));
     }
 
-    /** Whether an action is done in this transition. */
+    /** Returns whether an action is part of this transition. */
     static boolean belongs(Action action) {
         if (!action.runnable || (action.optional && !action.printAlways)) {
             return false;
@@ -98,7 +98,7 @@ final class GraphBuilder {
         return (input.kind & ~(Kind.FIRST_IN_GRAPH | Kind.THEN_IN_GRAPH | Kind.ORDERED)) != 0;
     }
 
-    /** Whether an action has to wait for another one; relations that turn out moot are dropped. */
+    /** Returns whether an action must wait for an input. Disables orderings that turn out to be irrelevant. */
     static boolean belongs(Action action, Action.Input input) {
         Action first = input.action;
         if (input.kind == Kind.NONE) {
@@ -154,7 +154,7 @@ final class GraphBuilder {
         return true;
     }
 
-    /** Whether a relation closes a circle. */
+    /** Returns whether an ordering closes a cycle. */
     static boolean hasLoop(Action start, Action action, Action.Input input) {
         Action first = input.action;
         if (first.tracked || !belongs(action, input)) {

@@ -7,12 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Draws a graph in the DOT language: bold and green is what will be done, orange letters are
- * moments of the cluster itself, dashed is what will not be done, red what cannot.
- *
- * <p>Source: {@code crm_simulate --save-dotfile} of Pacemaker 2.1.5, its output.
- */
+/** Writes a transition graph in the DOT language. Executed actions are bold and green, pseudo-actions have orange text, skipped actions are dashed, and unrunnable ones are red. <p>Source: the output of {@code crm_simulate --save-dotfile} of Pacemaker 2.1.5. */
 final class GraphDot {
     private GraphDot() {}
 

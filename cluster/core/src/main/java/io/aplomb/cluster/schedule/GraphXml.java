@@ -9,11 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Writes a graph in the form in which Pacemaker's scheduler hands it to the controller.
- *
- * <p>Source: {@code crm_simulate --save-graph} of Pacemaker 2.1.5, its output.
- */
+/** Writes a transition graph in the XML form that Pacemaker's scheduler passes to its controller. <p>Source: the output of {@code crm_simulate --save-graph} of Pacemaker 2.1.5. */
 final class GraphXml {
     private static final String META = "CRM_meta_";
 
@@ -72,7 +68,7 @@ final class GraphXml {
                         || action.is(Task.HISTORY_DELETE));
     }
 
-    /** An action as it is named where another waits for it. */
+    /** Returns the short form of an action, as used in the inputs of another. */
     private Element reference(Action action) {
         String kind =
                 action.pseudo ? "pseudo_event" : ofController(action) ? "crm_event" : "rsc_op";
@@ -115,7 +111,7 @@ final class GraphXml {
         return full;
     }
 
-    /** The agent of a resource, and the name by which histories know the resource. */
+    /** Returns the element that names a resource's agent and its id in the operation history. */
     static Element agent(Primitive primitive) {
         Map<String, String> attributes = new LinkedHashMap<>();
         boolean named = primitive.unique || primitive.historyName != null;
@@ -132,7 +128,7 @@ final class GraphXml {
         return Element.of("primitive", attributes);
     }
 
-    /** What an agent is told. */
+    /** Returns the parameters passed to the agent. */
     Map<String, String> attributes(Action action) {
         Map<String, String> all = new TreeMap<>();
         if (action.resource instanceof Primitive primitive && !action.pseudo) {
@@ -163,7 +159,7 @@ final class GraphXml {
     private static void meta(Map<String, String> all, String name, String value) {
         switch (name) {
             case "interval" -> {
-                // that of the action itself is written
+                // The action's own interval is written instead.
             }
             case "timeout" -> all.put(META + name, Long.toString(Intervals.timeoutMillis(value)));
             case "start-delay" ->

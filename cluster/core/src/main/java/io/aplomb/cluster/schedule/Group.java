@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Resources that start one after the other, on one node. */
+/** A resource group: primitives that start in order on one node. */
 final class Group extends Collective {
     final List<Primitive> members = new ArrayList<>();
     boolean ordered = true;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a resource's history on one node. */
+/** Accessors and ordering for the operation history entries of one resource on one node. */
 final class History {
     private History() {}
 
@@ -26,7 +26,7 @@ final class History {
         return entry.attribute("operation", "");
     }
 
-    /** When its result last changed, in seconds since 1970; -1 where that is not known. */
+    /** Returns when the entry's result last changed, in seconds since the epoch; -1 if unknown. */
     static long changedS(Element entry) {
         String text = entry.attribute("last-rc-change");
         try {
@@ -47,7 +47,7 @@ final class History {
                 || (status == 0 && expected >= 0 && number(entry, "rc-code", 0) != expected);
     }
 
-    /** The result that was expected of it, from its transition key; -1 where that is not known. */
+    /** Returns the expected exit code from the entry's transition key; -1 if unknown. */
     static int expected(Element entry) {
         String key = entry.attribute("transition-key");
         if (key == null) {
@@ -57,7 +57,7 @@ final class History {
         return parts.length == 4 ? Settings.number(parts[2], -1) : -1;
     }
 
-    /** The entries in the order in which they came to be. */
+    /** Returns the entries in chronological order. */
     static List<Element> sorted(Element resource) {
         List<Element> entries = new ArrayList<>(resource.children("lrm_rsc_op")).reversed();
         List<Element> sorted = new ArrayList<>(entries);
@@ -65,7 +65,7 @@ final class History {
         return sorted;
     }
 
-    /** The order of two entries; not transitive where some are pending. */
+    /** Compares two entries chronologically. Not transitive if some are pending. */
     static int compare(Element a, Element b) {
         if (a.id().equals(b.id())) {
             return 0;
@@ -92,7 +92,7 @@ final class History {
         return comparePending(a, b, callA, callB);
     }
 
-    /** One is pending: the transitions they belong to say which is the newer. */
+    /** Compares by transition number when one entry is pending. */
     private static int comparePending(Element a, Element b, int callA, int callB) {
         Transition one = Transition.of(a);
         Transition other = Transition.of(b);
@@ -122,7 +122,7 @@ final class History {
         }
     }
 
-    /** Where the active part of a history begins and the last stop stands; -1 for neither. */
+    /** The indexes of the start of the active part of a history and of the last successful stop; -1 if absent. */
     record Bounds(int start, int stop) {
         static Bounds of(List<Element> entries) {
             int stop = -1;

@@ -5,7 +5,7 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the resource, or the instance of a clone, that an entry of a node's history is about. */
+/** Maps a node's history entries to resources or clone instances. */
 final class HistoryOwners {
     private final Cluster cluster;
 
@@ -13,7 +13,7 @@ final class HistoryOwners {
         this.cluster = cluster;
     }
 
-    /** The owner, which is a new orphan where nothing in the configuration has that name. */
+    /** Returns the entry's resource, creating an orphan if the configuration has none with that name. */
     Primitive ownerOf(Node node, String id, Element entry) {
         Primitive known = configured(node, id);
         if (known != null) {
@@ -28,12 +28,12 @@ final class HistoryOwners {
         return orphan;
     }
 
-    /** The configured resource with that name; for an anonymous clone the instance on this node. */
+    /** Returns the configured resource with the given name; for an anonymous clone, its instance on the node. */
     @Nullable Primitive configured(Node node, String id) {
         Resource found = cluster.find(id);
         CloneSet clone = null;
         if (found == null) {
-            // the names in the history of an anonymous clone have no number
+            // The history of an anonymous clone has no instance numbers.
             Resource first = cluster.find(FailCounts.withoutInstance(id) + ":0");
             if (first != null && !first.unique) {
                 found = first;
@@ -68,7 +68,7 @@ final class HistoryOwners {
             if (places.contains(node)) {
                 found = member(instance, base);
                 if (found != null && !found.runningOn.isEmpty()) {
-                    // a second history on one node: the clone had named instances once
+                    // A second history on one node: the clone used to be globally unique.
                     onlyOrphans = true;
                     found = null;
                 }
@@ -86,7 +86,7 @@ final class HistoryOwners {
                 && !found.needsFencing
                 && (!node.online || node.unclean)
                 && !clone.isUniversal(cluster.nodes.size())) {
-            // its number is better used for an instance that can run
+            // Keep this instance number for an instance that can run.
             found = null;
         }
         return found != null ? found : member(new ResourceReader(cluster).newInstance(clone), base);

@@ -5,7 +5,7 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what ran on a node, and how it went: from there the role of each resource. */
+/** Reads a node's operation history and derives the role of each resource. */
 final class HistoryReader {
     private final Cluster cluster;
     private final Fencing fencing;
@@ -67,7 +67,7 @@ final class HistoryReader {
         }
         long limit = cluster.settings.shutdownLockLimitMs() / 1000;
         if (limit > 0 && cluster.nowS() > since + limit) {
-            // it has waited long enough for its node
+            // The shutdown lock has expired.
             Action clear =
                     actions.of(
                             resource,
@@ -83,7 +83,7 @@ final class HistoryReader {
         }
     }
 
-    /** Recurring operations that go on are known as actions nobody needs to take. */
+    /** Adds the active recurring operations as optional actions. */
     private void keepRecurring(Primitive resource, Node node, List<Element> operations) {
         History.Bounds bounds = History.Bounds.of(operations);
         if (!node.online) {
@@ -119,7 +119,7 @@ final class HistoryReader {
                 && cluster.settings.fencingEnabled()) {
             fencing.markUnclean(node, resource.id + " is thought to be active there", false);
         }
-        // what ran on a node that is fenced may start again
+        // Resources of a node that is fenced may restart elsewhere.
         OnFail onFail = node.unclean ? OnFail.IGNORE : found;
         react(resource, node, onFail);
         if (resource.role.isActive()) {
@@ -174,11 +174,11 @@ final class HistoryReader {
         }
     }
 
-    /** The role somebody asked for. */
+    /** Reader for the {@code target-role} meta attribute. */
     static final class TargetRole {
         private TargetRole() {}
 
-        /** UNKNOWN where nobody asked, or where being started is all that was asked. */
+        /** Returns the target role, or UNKNOWN if it is unset or imposes no limit. */
         static Role of(Resource resource) {
             @Nullable String text = resource.meta("target-role");
             Role role = Role.parse(text);
@@ -190,7 +190,7 @@ final class HistoryReader {
                 if (clone == null || !clone.promotable) {
                     return Role.UNKNOWN;
                 }
-                // to be promoted is the usual for it
+                // Promoted is the default for a promotable clone.
                 return role == Role.UNPROMOTED ? role : Role.UNKNOWN;
             }
             return role;

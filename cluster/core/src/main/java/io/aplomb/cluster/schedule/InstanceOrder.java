@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which instance of a clone chooses its place first: those that are well where they are. */
+/** The order in which clone instances are placed: healthy instances that can stay on their node come first. */
 final class InstanceOrder {
     private final CloneSet clone;
 
@@ -80,7 +80,7 @@ final class InstanceOrder {
         return failed[0];
     }
 
-    /** How much those the clone follows, and those that follow it, would like the two nodes. */
+    /** Compares two nodes by the scores from the clone's colocations in both directions. */
     private int byColocation(Node node1, Node node2) {
         int score1 = colocated(node1);
         int score2 = colocated(node2);

@@ -3,11 +3,11 @@ package io.aplomb.cluster.schedule;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Questions about the instances of clones. */
+/** Queries on clone instances. */
 final class Instances {
     private Instances() {}
 
-    /** The one node a resource is on, now or then; null for none and for several. */
+    /** Returns a resource's current or next node, or null if it has none or several. */
     static @Nullable Node place(Resource resource, boolean now) {
         Set<Node> places = now ? resource.nodesNow() : resource.nodesNext();
         return places.size() == 1 ? places.iterator().next() : null;
@@ -19,7 +19,7 @@ final class Instances {
         return blocked[0];
     }
 
-    /** The instance of a clone that goes with a resource: on its node, or on one it may be on. */
+    /** Returns the clone instance on the resource's node or, if the resource has no single node, on one of its allowed nodes. */
     static @Nullable Resource compatible(
             Cluster cluster, Resource of, CloneSet clone, Role role, boolean now) {
         Node node = place(of, now);

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The orders and colocations that follow from what resources are, without anybody saying so. */
+/** Adds the implicit orderings and colocations that follow from each resource's type. */
 final class InternalConstraints {
     private static final int THEN_FOLLOWS =
             Kind.FIRST_BLOCKS | Kind.FIRST_IMPLIES_THEN | Kind.THEN_IN_GRAPH;
@@ -72,7 +72,7 @@ final class InternalConstraints {
                 unfence, resource, Task.START, Kind.IMPLIES_THEN_ON_NODE | Kind.SAME_NODE);
     }
 
-    /** Nothing starts on a node before what leaves it has made room. */
+    /** Orders starts on a node after the stops that free its capacity. */
     private void orderByLoad(Primitive resource, List<Node> nodes) {
         for (Node node : resource.runningOn) {
             orderings.taskThen(resource, Task.STOP, loadStopped(node), Kind.LOAD);

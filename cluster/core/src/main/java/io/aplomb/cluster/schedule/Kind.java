@@ -1,71 +1,71 @@
 package io.aplomb.cluster.schedule;
 
-/** What an ordering of two actions, one first and one then, means; these add up. */
+/** Bit flags that define the semantics of an ordering between two actions, "first" and "then". */
 final class Kind {
     static final int NONE = 0;
 
-    /** Only an order, where both happen. */
+    /** Orders the actions only if both are executed. */
     static final int ORDERED = 1;
 
-    /** The relation has nothing to say after first has been seen to be no obstacle. */
+    /** Applies only if "first" is not part of a live migration. */
     static final int APPLY_FIRST_NON_MIGRATABLE = 1 << 1;
 
-    /** If then is needed, so is first. */
+    /** If "then" is required, "first" is required. */
     static final int THEN_NEEDS_FIRST = 1 << 2;
 
-    /** If first happens, then must happen. */
+    /** If "first" is required, "then" is required. */
     static final int FIRST_IMPLIES_THEN = 1 << 3;
 
-    /** As THEN_NEEDS_FIRST, where then concerns the promoted role. */
+    /** Like THEN_NEEDS_FIRST, but only if "then" concerns the promoted role. */
     static final int PROMOTED_NEEDS_FIRST = 1 << 4;
 
-    /** As THEN_NEEDS_FIRST, and what cannot migrate holds then back from it. */
+    /** Like THEN_NEEDS_FIRST, and if one action cannot migrate, the migration is not runnable. */
     static final int THEN_NEEDS_FIRST_MIGRATABLE = 1 << 5;
 
-    /** If first is not runnable, neither is then. */
+    /** If "first" is not runnable, "then" is not runnable. */
     static final int FIRST_BLOCKS = 1 << 6;
 
-    /** If first and then are pseudo actions of a group or migration: only while first stays so. */
+    /** "Then" remains a pseudo-action of a migration only while "first" is runnable. */
     static final int PSEUDO_THEN = 1 << 7;
 
-    /** As FIRST_IMPLIES_THEN, on the node of first only. */
+    /** Like FIRST_IMPLIES_THEN, but only on the node of "first". */
     static final int IMPLIES_THEN_ON_NODE = 1 << 8;
 
-    /** First is a probe. */
+    /** "First" is a probe. */
     static final int PROBE = 1 << 9;
 
-    /** If first has to be restarted, so has then. */
+    /** If "first" must restart, "then" must restart. */
     static final int RESTART = 1 << 10;
 
-    /** If then is in the graph, so is a stop that implies it. */
+    /** If "then" is in the graph, so is a stop that implies it. */
     static final int STONITH_STOP = 1 << 11;
 
-    /** No order at all, but never at once. */
+    /** The actions run in any order, but not concurrently. */
     static final int SERIALIZE = 1 << 12;
 
     static final int SAME_NODE = 1 << 13;
 
-    /** Once first is in the graph, then is. */
+    /** If "first" is in the graph, so is "then". */
     static final int THEN_IN_GRAPH = 1 << 14;
 
-    /** Once then is in the graph, first is. */
+    /** If "then" is in the graph, so is "first". */
     static final int FIRST_IN_GRAPH = 1 << 15;
 
-    /** First blocks then only where both are wanted: not symmetrical. */
+    /** An asymmetric ordering: "first" blocks "then" only if both are required. */
     static final int ASYMMETRIC = 1 << 16;
 
-    /** Load of a node: only if both are on one node. */
+    /** Orders by node capacity; applies only if both actions are on the same node. */
     static final int LOAD = 1 << 17;
 
-    /** One runnable first of several is enough. */
+    /** One runnable "first" out of several is sufficient. */
     static final int ONE_OR_MORE = 1 << 18;
 
     static final int ANTI_COLOCATION = 1 << 19;
 
-    /** Kept in the graph even where first is nothing that can be seen. */
+    /** Keeps the ordering in the graph even if "first" is not a visible action. */
     static final int PRESERVE = 1 << 20;
 
-    /** If then is needed, first is not. */
+    /** If "then" is required, "first" is cancelled. */
     static final int THEN_CANCELS_FIRST = 1 << 21;
 
     private Kind() {}

@@ -2,11 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import java.util.Map;
 
-/**
- * Scores that a resource has for nodes.
- *
- * @param role the role this is about; UNKNOWN for any
- */
+/** A resource's scores for nodes, from a location constraint or from node health. @param role the role that it applies to; UNKNOWN for any */
 record LocationConstraint(
         String id,
         Resource resource,
@@ -14,7 +10,7 @@ record LocationConstraint(
         Candidate.Discovery discovery,
         Map<Node, Integer> scores) {
 
-    /** Whether it comes from how well nodes are, and not from a constraint somebody wrote. */
+    /** Returns whether it comes from a node health strategy rather than a configured constraint. */
     boolean fromHealth() {
         return switch (id) {
             case "migrate-on-red", "only-green", "progressive", "custom" -> true;

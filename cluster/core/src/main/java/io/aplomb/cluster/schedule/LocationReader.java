@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads where resources like to be. */
+/** Reader for location constraints. */
 final class LocationReader {
     private final Cluster cluster;
     private final ConstraintReader names;

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.schedule;
 
-/** Plans that a resource moves without a stop: sent by one node, received by the other. */
+/** Plans a live migration: migrate_to on the source node, then migrate_from on the target. */
 final class MigrationActions {
     private final ActionFactory actions;
     private final Orderings orderings;
@@ -18,7 +18,7 @@ final class MigrationActions {
         Action receive = actions.once(resource, Task.MIGRATE_FROM, target, true);
         start.migrateRunnable = true;
         stop.migrateRunnable = true;
-        // it only says that the resource is there now
+        // The start only marks that the resource is now on the target.
         start.pseudo = true;
         receive.migrateRunnable = true;
         int onlyIfMigrating = Kind.ORDERED | Kind.THEN_NEEDS_FIRST_MIGRATABLE;

@@ -6,10 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads migrations: {@code migrate_to} on the source, {@code migrate_from} on the target, a stop on
- * the source. Each may be missing, failed, or overtaken by something newer.
- */
+/** Interprets the history of live migrations: {@code migrate_to} on the source, {@code migrate_from} on the target, then a stop on the source. Each may be missing, failed or superseded by a newer entry. */
 final class Migrations {
     private static final Set<String> STATE_CHANGES =
             Set.of(Task.START, Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM);
@@ -24,7 +21,7 @@ final class Migrations {
         this.node = node;
     }
 
-    /** The source has sent the resource away. */
+    /** Handles a successful migrate_to. */
     void sent(Element sending) {
         String source = sending.attribute("migrate_source");
         String target = sending.attribute("migrate_target");
@@ -43,7 +40,7 @@ final class Migrations {
         int status = receiving == null ? -1 : History.number(receiving, "op-status", -1);
         int rc = receiving == null ? 0 : History.number(receiving, "rc-code", 0);
         if (status == 0 && rc == 0) {
-            // it arrived, and nobody stopped it here yet
+            // The migration completed, but the stop on the source has not run yet.
             resource.danglingMigrations.add(node);
             return;
         }
@@ -59,7 +56,7 @@ final class Migrations {
             return;
         }
         if (targetNode != null && targetNode.online && isUnknownOn(target)) {
-            // its history was cleaned: a probe will tell
+            // The target's history was cleared, so a probe will determine the state.
             return;
         }
         if (activeOnTarget && targetNode != null) {
@@ -80,7 +77,7 @@ final class Migrations {
         resource.allowMigrate = false;
     }
 
-    /** The source failed to send it: it may be in both places. */
+    /** Handles a failed migrate_to. The resource may be active on both nodes. */
     void sendingFailed(Element sending) {
         String source = sending.attribute("migrate_source");
         String target = sending.attribute("migrate_target");
@@ -99,7 +96,7 @@ final class Migrations {
         }
     }
 
-    /** The target failed to receive it: it may be in both places. */
+    /** Handles a failed migrate_from. The resource may be active on both nodes. */
     void receivingFailed(Element receiving) {
         String source = receiving.attribute("migrate_source");
         String target = receiving.attribute("migrate_target");
@@ -151,7 +148,7 @@ final class Migrations {
         return null;
     }
 
-    /** Whether the target or source knows something newer than the migration. */
+    /** Returns whether the node has a history entry newer than the migration. */
     private boolean overtaken(
             String nodeName, @Nullable Element sending, @Nullable Element receiving) {
         Element any = receiving != null ? receiving : sending;

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One machine of the cluster, as the picture has it. */
+/** A cluster node in the scheduler's working state. */
 final class Node {
     final String id;
     final String name;
     final boolean pingOnly;
 
-    /** A Pacemaker Remote node: none is ever online here. */
+    /** Whether this is a Pacemaker Remote node, which Aplomb never considers online. */
     final boolean remote;
 
-    /** Attributes, the lasting and the transient, and the special ones such as {@code #uname}. */
+    /** The permanent, transient and special attributes (such as {@code #uname}). */
     final Map<String, String> attributes = new LinkedHashMap<>();
 
-    /** What is left of its capacities while resources are being placed. */
+    /** The remaining capacity, updated as resources are placed. */
     final Map<String, Integer> capacity = new LinkedHashMap<>();
 
     final List<Primitive> running = new ArrayList<>();
 
-    /** The resources placed on it. */
+    /** The resources assigned to this node. */
     final List<Primitive> assigned = new ArrayList<>();
 
     boolean online;
@@ -32,7 +32,7 @@ final class Node {
     boolean pending;
     boolean unclean;
 
-    /** It has no entry in the status. */
+    /** Whether the node has no entry in the status section. */
     boolean unseen;
 
     boolean shutdown;
@@ -40,13 +40,13 @@ final class Node {
     boolean dc;
     boolean maintenance;
 
-    /** Its history has been read. */
+    /** Whether its operation history has been read. */
     boolean historyRead;
 
-    /** What every resource's score for it starts from. */
+    /** The initial score of this node for every resource. */
     int baseScore;
 
-    /** The sum of the priorities of what runs on it. */
+    /** The sum of the priorities of the resources running on it. */
     int priority;
 
     boolean unfenced;
@@ -66,7 +66,7 @@ final class Node {
         return Settings.isTrue(attributes.get(attribute), false);
     }
 
-    /** Whether resources may be run on it at all. */
+    /** Returns whether the node can run resources. */
     boolean available() {
         return online && !shutdown && !unclean && !standby && !maintenance;
     }

@@ -3,7 +3,7 @@ package io.aplomb.cluster.schedule;
 import java.util.Comparator;
 import java.util.Locale;
 
-/** Orders names as people count: node2 before node10, in any case. */
+/** Natural, case-insensitive ordering of node names: node2 sorts before node10. */
 final class NodeNames {
     static final Comparator<String> ORDER = NodeNames::compare;
     static final Comparator<Node> BY_NAME = Comparator.comparing(node -> node.name, ORDER);

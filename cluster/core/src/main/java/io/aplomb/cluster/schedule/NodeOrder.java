@@ -6,10 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which node comes first for a resource: by score, by room where that counts, by how little it has
- * to do, the one where the resource is, and by name.
- */
+/** Ranks candidate nodes for a resource: by score, by free capacity (balanced strategy), by fewest assigned resources, then the current node, then by name. */
 final class NodeOrder {
     private NodeOrder() {}
 
@@ -31,7 +28,7 @@ final class NodeOrder {
                     order.thenComparingInt(candidate -> candidate.node.assigned.size())
                             .thenComparing(candidate -> candidate.node != current);
         }
-        // letter by letter: node10 before node2
+        // Plain string order: node10 sorts before node2.
         return order.thenComparing(candidate -> candidate.node.name);
     }
 

@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Changes to what the status section of an information base says of nodes. Pure. */
+/** Functions that update the node entries in the status section of a CIB. Pure. */
 public final class NodeStates {
-    /** What writes entries here: that of Pacemaker 2.1.5 as Debian has it. */
+    /** The feature set written to status entries: that of Debian's Pacemaker 2.1.5. */
     public static final String FEATURE_SET = "3.16.1";
 
     private NodeStates() {}
 
-    /** The same with the state of a node changed, which is added if there is none. */
+    /** Returns the CIB with a node's state changed, adding the entry if it is missing. */
     public static Element changed(
             Element cib, String id, String name, UnaryOperator<Element> change) {
         Map<String, String> attributes = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ public final class NodeStates {
                                 change));
     }
 
-    /** The node is down in order, or fenced: nothing is known of what was there. */
+    /** Returns the state of a node that shut down cleanly or was fenced, without history or transient attributes. */
     public static Element down(Element state) {
         return state.with("in_ccm", "false")
                 .with("crmd", "offline")
@@ -40,7 +40,7 @@ public final class NodeStates {
                 .withoutChildren(child -> child.is("lrm") || child.is("transient_attributes"));
     }
 
-    /** The same with the list of what it knows of resources changed. */
+    /** Returns the node state with its list of resource histories changed. */
     public static Element withHistories(Element state, UnaryOperator<Element> change) {
         return state.withChanged(
                 child -> child.is("lrm"),

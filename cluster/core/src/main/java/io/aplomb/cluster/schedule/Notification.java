@@ -4,10 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the instances of a clone are told before and after one task of it. The moments: before; all
- * were told before; after; all were told after.
- */
+/** The notifications around one task of a clone, as four pseudo-actions: pre-notify, pre-notify confirmed, post-notify and post-notify confirmed. */
 final class Notification {
     final String task;
     @Nullable Action before;
@@ -15,7 +12,7 @@ final class Notification {
     @Nullable Action after;
     @Nullable Action afterDone;
 
-    /** Which instances do something, by task. */
+    /** The number of instances that perform each task. */
     final Map<String, Integer> doing = new LinkedHashMap<>();
 
     Notification(String task) {

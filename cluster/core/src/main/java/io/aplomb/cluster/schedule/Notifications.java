@@ -3,11 +3,7 @@ package io.aplomb.cluster.schedule;
 import io.aplomb.cluster.rules.Scores;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Plans that the instances of a clone tell each other what happens ({@code notify=true}).
- *
- * <p>Source: Pacemaker Administration, "Clone notifications".
- */
+/** Plans the notify actions of clones with {@code notify=true}. <p>Source: Pacemaker Administration, "Clone notifications". */
 final class Notifications {
     private static final String DONE = "notified";
 
@@ -17,7 +13,7 @@ final class Notifications {
         this.actions = new ActionFactory(cluster);
     }
 
-    /** The moments around a task; null where the clone does not notify. */
+    /** Creates the pseudo-actions around a task, or returns null if the clone has notifications disabled. */
     @Nullable Notification moments(
             Resource clone, String task, @Nullable Action action, @Nullable Action complete) {
         if (!clone.notify) {
@@ -69,7 +65,7 @@ final class Notifications {
         return moment;
     }
 
-    /** Plans who is told, now that it is known who does what. */
+    /** Plans the notify actions of the instances, once their own actions are known. */
     void tell(Resource clone, @Nullable Notification notification) {
         if (notification == null) {
             return;
@@ -87,7 +83,7 @@ final class Notifications {
         clone.eachPrimitive(instance -> tellInstance(instance, notification));
     }
 
-    /** Tells the others that a fenced node's instance is gone. */
+    /** Notifies the other instances that the instance on a fenced node has stopped. */
     void tellOfFencing(Resource instance, Action fencing) {
         Notification notification = moments(instance, Task.STOP, null, fencing);
         if (notification != null) {

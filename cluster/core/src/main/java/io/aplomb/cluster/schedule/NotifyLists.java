@@ -8,12 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * What agents of a clone are told of all its instances: {@code CRM_meta_notify_start_resource} and
- * so on.
- *
- * <p>Source: Pacemaker Administration, "Clone notifications"; what agents got from Pacemaker 2.1.5.
- */
+/** Builds the notification variables passed to a clone's agents, such as {@code CRM_meta_notify_start_resource}. <p>Source: Pacemaker Administration, "Clone notifications"; the variables that Pacemaker 2.1.5 passes. */
 final class NotifyLists {
     private static final String PREFIX = "CRM_meta_notify_";
 

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.schedule;
 
-/** What a failed operation leads to, from mild to severe, DEMOTE excepted. */
+/** The response to a failed operation, in order of increasing severity except for DEMOTE. */
 enum OnFail {
     IGNORE,
     RECOVER,
@@ -11,7 +11,7 @@ enum OnFail {
     FENCE,
     DEMOTE;
 
-    /** Whether this outweighs the other: a demotion outweighs only what is ignored. */
+    /** Returns whether this is more severe than the other. DEMOTE is more severe only than IGNORE. */
     boolean outweighs(OnFail other) {
         if (this == other) {
             return false;

@@ -5,12 +5,7 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the operations of one resource on one node, one after the other.
- *
- * <p>Source: Pacemaker Explained, "Resource Operations" and "Resource agents: exit status codes";
- * Pacemaker Administration, "Resource operation failure".
- */
+/** Replays the operation history of one resource on one node, in order. <p>Source: Pacemaker Explained, "Resource Operations" and "Resource agents: exit status codes"; Pacemaker Administration, "Resource operation failure". */
 final class OperationReader {
     static final int RC_OK = 0;
     static final int RC_INVALID = 2;
@@ -24,7 +19,7 @@ final class OperationReader {
     static final int RC_DEGRADED = 190;
     static final int RC_DEGRADED_PROMOTED = 191;
 
-    /** What says nothing of the state of a resource. */
+    /** Operations that do not affect a resource's state. */
     private static final Set<String> IDLE = Set.of(Task.NOTIFY, "meta-data");
 
     private final Cluster cluster;
@@ -45,12 +40,12 @@ final class OperationReader {
         this.migrations = new Migrations(cluster, resource, node);
     }
 
-    /** What the failures seen so far lead to. */
+    /** Returns the most severe response to the failures read so far. */
     OnFail onFail() {
         return onFail;
     }
 
-    /** How an operation went: from well over undecided to hopeless. */
+    /** The classification of an operation's result. */
     private enum Outcome {
         PENDING,
         DONE,
@@ -123,7 +118,7 @@ final class OperationReader {
         };
     }
 
-    /** What a probe finds is never forgotten where it can be true without a failure. */
+    /** Returns whether the entry can expire, which a pending one cannot. */
     private static boolean isExpirable(Element entry) {
         return History.number(entry, "op-status", 0) != -1;
     }
@@ -184,7 +179,7 @@ final class OperationReader {
         };
     }
 
-    /** What cannot be stopped, on a node that cannot be fenced, is better left alone. */
+    /** Blocks a resource that failed to stop on a node that cannot be fenced. */
     private void blockIfHopeless(Element entry, boolean expired) {
         if (!expired && History.task(entry).equals(Task.STOP) && !cluster.canFence(node)) {
             resource.managed = false;
@@ -199,7 +194,7 @@ final class OperationReader {
                         || History.number(entry, "op-status", 0) == 7);
     }
 
-    /** An agent that is not there, or not usable, is as good as a resource that does not run. */
+    /** Treats a probe that failed because the agent is missing or unusable as "not running", and bans the node. */
     private void maskProbe(Element entry, int expected) {
         succeeded(entry, expected);
         recordFailure(entry);
@@ -346,8 +341,7 @@ final class OperationReader {
                     resource.role = Role.PROMOTED;
                     resource.nextRole = Role.STOPPED;
                 } else {
-                    // it is stopped as part of the recovery; as promoted it would be demoted for
-                    // ever
+                    // Recovery stops it. If it stayed promoted, it would be demoted endlessly.
                     resource.role = rc == RC_NOT_RUNNING ? Role.STOPPED : Role.UNPROMOTED;
                 }
             }

@@ -4,11 +4,11 @@ import io.aplomb.base.time.Intervals;
 import io.aplomb.cluster.model.Element;
 import org.jspecify.annotations.Nullable;
 
-/** The operations a resource is configured with. */
+/** Lookup of a resource's configured operations. */
 final class Operations {
     private Operations() {}
 
-    /** The operation with this key; what is said of migration in general covers both its halves. */
+    /** Returns the operation with the given key, or null. A configured {@code migrate} operation applies to both migrate_to and migrate_from. */
     static @Nullable Element find(
             Primitive resource, String key, String task, long intervalMs, boolean disabledToo) {
         Element found = exact(resource, task, intervalMs, disabledToo);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what comes before what. */
+/** Reader for ordering constraints. */
 final class OrderReader {
     private enum Strength {
         OPTIONAL,
@@ -142,7 +142,7 @@ final class OrderReader {
         }
     }
 
-    /** How many instances are enough to go on; 0 where all are needed. */
+    /** Returns the minimum number of runnable clone instances, or 0 if all are required. */
     private static int minimum(Resource first, Element order) {
         if (!(first instanceof CloneSet)) {
             return 0;
@@ -228,7 +228,8 @@ final class OrderReader {
             }
             return;
         }
-        // an explicit sequence is enough to be held by one end; without it everybody is held
+        // For an explicitly sequential set, ordering one end is sufficient; otherwise order every
+        // member.
         if ("true".equalsIgnoreCase(one.attribute("sequential"))) {
             first = List.of(inverted ? first.getFirst() : first.getLast());
         }

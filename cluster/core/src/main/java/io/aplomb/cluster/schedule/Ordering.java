@@ -2,12 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * An order between two actions. Each is given itself, or as the key of an action of a resource that
- * may come to be later.
- *
- * @param kind flags of {@link Kind}
- */
+/** An ordering between two actions. Each side is either an action, or the key of a resource action that may be created later. @param kind flags of {@link Kind} */
 record Ordering(
         @Nullable Resource firstResource,
         @Nullable String firstKey,

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the orderings relations between the actions there are. */
+/** Resolves the orderings into edges between the existing actions. */
 final class OrderingApplication {
     private final Cluster cluster;
     private final ActionFactory actions;
@@ -91,7 +91,7 @@ final class OrderingApplication {
         }
     }
 
-    /** Two resources that change places would wait for each other to have made room. */
+    /** Breaks the capacity ordering cycle that arises when two resources swap nodes. */
     private static void breakMigrationLoops(Action action) {
         if (!action.is(Task.MIGRATE_TO)) {
             return;

@@ -3,15 +3,11 @@ package io.aplomb.cluster.schedule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What actions mean for those ordered after and before them: one that is needed may make others
- * needed, one that cannot be done may keep others from being done. Every change is followed up
- * until nothing changes any more.
- */
+/** Propagates action flags along orderings: a required action can make others required, and an unrunnable one can make others unrunnable. Repeats until nothing changes. */
 final class OrderingEffects {
     private final CollectiveActions collectives;
 
-    /** Which of two ordered actions changed. */
+    /** Records which of two ordered actions changed. */
     static final class Changes {
         boolean first;
         boolean then;
@@ -22,7 +18,7 @@ final class OrderingEffects {
         }
     }
 
-    /** How an action counts in an ordering. */
+    /** The effective flags of an action in an ordering. */
     record View(boolean optional, boolean runnable, boolean migrateRunnable) {
         static View of(Action action) {
             return new View(action.optional, action.runnable, action.migrateRunnable);
@@ -33,7 +29,7 @@ final class OrderingEffects {
         this.collectives = new CollectiveActions(cluster, this);
     }
 
-    /** Looks at all an action is ordered after. */
+    /** Updates an action from all the actions ordered before it. */
     void update(Action then) {
         boolean wasRunnable = then.runnable;
         View before = View.of(then);
@@ -106,7 +102,7 @@ final class OrderingEffects {
                 : action.node;
     }
 
-    /** What comes after something of a collective waits until all of it is through. */
+    /** Returns the completion pseudo-action of a collective's action, which outside actions must wait for; otherwise the action itself. */
     private static Action completionOf(Action first, Action then) {
         Resource resource = first.resource;
         if (!(resource instanceof Collective)
@@ -146,13 +142,13 @@ final class OrderingEffects {
             return all;
         }
         View there = collectives.view(action, node);
-        // whether it can be done at all is what counts, not whether it can be done there
+        // What matters is whether it is runnable on any node, not on this one.
         return all.runnable && !there.runnable
                 ? new View(there.optional, true, there.migrateRunnable)
                 : there;
     }
 
-    /** Applies every flag of an ordering, in an order that matters. */
+    /** Applies each flag of an ordering. The sequence is significant. */
     private Changes apply(
             Action first, Action then, View firstView, View thenView, Action.Input input) {
         Changes changes = new Changes();
@@ -273,7 +269,7 @@ final class OrderingEffects {
         }
     }
 
-    /** Which facts about the actions an ordering may change. */
+    /** The action flags that an ordering may change. */
     enum Filter {
         OPTIONAL,
         RUNNABLE,
@@ -296,7 +292,7 @@ final class OrderingEffects {
                 : updateOf(resource, first, then, node, view, filter, kind);
     }
 
-    /** Changes two actions in the way of the resource given: all of it that is concerned. */
+    /** Applies an ordering flag according to the resource's type, including to its affected members. */
     Changes updateOf(
             Resource resource,
             Action first,
@@ -316,7 +312,7 @@ final class OrderingEffects {
         return new PairUpdate(this, first, then, view, filter, kind).run();
     }
 
-    /** What is colocated with something that cannot start, or be promoted, cannot either. */
+    /** Makes the mandatory dependents of a resource unrunnable if it cannot be started or promoted. */
     void blockFollowers(Action action) {
         boolean start = action.is(Task.START);
         if (action.runnable || action.resource == null || (!start && !action.is(Task.PROMOTE))) {
@@ -338,7 +334,7 @@ final class OrderingEffects {
         }
     }
 
-    /** A group's were given to its last member when it was placed. */
+    /** Returns the colocations that depend on a resource. Placement moved a group's to its last member. */
     private static List<Colocation> withThis(Resource whole) {
         return whole instanceof Group group && !group.members.isEmpty()
                 ? group.last().othersWith

@@ -2,7 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** Makes orderings; what holds for starts and stops holds for migrations, too. */
+/** Creates orderings, and derives the matching orderings for migrations from those for starts and stops. */
 final class Orderings {
     private final Cluster cluster;
 
@@ -10,7 +10,7 @@ final class Orderings {
         this.cluster = cluster;
     }
 
-    /** The tasks of two resources. */
+    /** Orders a task of one resource before a task of another. */
     void tasks(Resource first, String firstTask, Resource then, String thenTask, int kind) {
         add(
                 new Ordering(
@@ -31,7 +31,7 @@ final class Orderings {
         tasks(first, Task.STOP, then, Task.STOP, kind);
     }
 
-    /** A task of a resource, then an action. */
+    /** Orders a resource's task before an action. */
     void taskThen(Resource first, String firstTask, Action then, int kind) {
         add(
                 new Ordering(
@@ -44,7 +44,7 @@ final class Orderings {
                         kind));
     }
 
-    /** An action, then a task of a resource. */
+    /** Orders an action before a resource's task. */
     void actionThen(Action first, Resource then, String thenTask, int kind) {
         add(
                 new Ordering(
@@ -111,7 +111,7 @@ final class Orderings {
         return isWithin(one, other) || isWithin(other, one);
     }
 
-    /** Whether a resource is another, or in it. */
+    /** Returns whether a resource is the other one or its descendant. */
     static boolean isWithin(Resource inner, Resource outer) {
         for (Resource each = inner; each != null; each = each.parent) {
             if (each == outer) {
@@ -125,7 +125,7 @@ final class Orderings {
         return action != null ? action.task : taskOf(key);
     }
 
-    /** The task in a key such as {@code vip_start_0}. */
+    /** Extracts the task from a key such as {@code vip_start_0}. */
     static String taskOf(@Nullable String key) {
         if (key == null) {
             return "";

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.schedule;
 
-/** What one kind of ordering does to two actions. */
+/** Applies one ordering flag to a pair of actions. */
 final class PairUpdate {
     private final OrderingEffects effects;
     private final Action first;
@@ -42,7 +42,7 @@ final class PairUpdate {
         if (!thenBefore.equals(State.of(then))) {
             changes.then = true;
             if (then.resource != null && then.resource.parent != null) {
-                // a stop and a start of one member of a cloned group
+                // Needed for the stop and start of one member of a cloned group.
                 effects.update(then);
             }
         }

@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of resources: their instance attributes. */
+/** Evaluates the parameters (instance attributes) of resources. */
 final class Parameters {
     private Parameters() {}
 
-    /** The parameters on a node; those of the collective it belongs to come after its own. */
+    /** Returns a resource's parameters on a node. Its own values override those of its parents. */
     static Map<String, String> of(Cluster cluster, Resource resource, @Nullable Node node) {
         RuleInput input = node == null ? cluster.rules() : cluster.rules().onNode(node.attributes);
         Map<String, String> parameters = new LinkedHashMap<>();

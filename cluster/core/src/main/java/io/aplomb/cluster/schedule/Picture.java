@@ -7,14 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What a state says of its nodes and of what runs where, before anything is decided.
- *
- * @param quorum whether the partition may act for the cluster
- * @param fencing whether nodes can be fenced at all
- * @param machines the cluster's nodes
- * @param copies every resource, each instance of a clone by itself
- */
+/** Immutable snapshot of the nodes and resource locations in a CIB, before scheduling. @param quorum whether the partition has quorum @param fencing whether nodes can be fenced @param machines the cluster nodes @param copies every primitive, with each clone instance listed separately */
 public record Picture(boolean quorum, Fencing fencing, List<Machine> machines, List<Copy> copies) {
 
     public Picture {
@@ -22,37 +15,23 @@ public record Picture(boolean quorum, Fencing fencing, List<Machine> machines, L
         copies = List.copyOf(copies);
     }
 
-    /** Whether a node that is lost can be made sure of. */
+    /** Whether a lost node can be fenced. */
     public enum Fencing {
-        /** There is a device, and it may be used. */
+        /** A device exists and may be used. */
         POSSIBLE,
-        /** The configuration says no. */
+        /** Fencing is disabled in the configuration. */
         SWITCHED_OFF,
-        /** Nothing to do it with. */
+        /** No fence device is configured. */
         NO_DEVICE,
-        /** There is a device, but a partition without quorum may not use it. */
+        /** A device exists, but a partition without quorum may not use it. */
         NO_QUORUM
     }
 
-    /**
-     * One node.
-     *
-     * @param unclean it is not known what it does
-     * @param capacity what its utilization attributes say, by kind; empty where there are none
-     */
+    /** The status of one node. @param unclean whether its state is unknown @param capacity its utilization attributes by name; may be empty */
     public record Machine(
             String name, boolean online, boolean unclean, Map<String, Integer> capacity) {}
 
-    /**
-     * One resource, or one instance of a clone.
-     *
-     * @param resource the name in the configuration, without the number of an instance
-     * @param cloneSet the clone it belongs to
-     * @param nodes where it is active, as far as is known
-     * @param promoted whether it is in the promoted role
-     * @param needs what its utilization attributes say, by kind
-     * @param monitorMs the interval of its first recurring monitor, in milliseconds
-     */
+    /** The status of one primitive or clone instance. @param resource the configured id, without an instance number @param cloneSet the clone it belongs to @param nodes the nodes on which it is known to be active @param promoted whether it is in the promoted role @param needs its utilization attributes by name @param monitorMs the interval of its first recurring monitor */
     public record Copy(
             String id,
             String resource,
@@ -66,10 +45,10 @@ public record Picture(boolean quorum, Fencing fencing, List<Machine> machines, L
         }
     }
 
-    /** For resources whose configuration has no recurring monitor, in milliseconds. */
+    /** The interval assumed for a resource without a recurring monitor. */
     private static final long USUAL_MONITOR_MS = 10_000;
 
-    /** Looks at a state. */
+    /** Reads the status from a CIB. */
     public static Picture of(Element cib, OffsetDateTime now) {
         Cluster cluster = ConfigurationReader.read(cib, now);
         List<Machine> machines = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Gives every resource its place. */
+/** Assigns every resource to a node. */
 final class Placement {
     private final Cluster cluster;
     private final Colocations colocations;
@@ -31,7 +31,7 @@ final class Placement {
         order.forEach(resource -> place(resource, null));
     }
 
-    /** Places a resource, and before it those it depends on. */
+    /** Places a resource, after first placing the resources it depends on. */
     @Nullable Node place(Resource resource, @Nullable Node preferred) {
         return switch (resource) {
             case Primitive primitive -> placePrimitive(primitive, preferred);
@@ -76,7 +76,8 @@ final class Placement {
         }
         cluster.scores.add(resource);
         if (cluster.settings.fencingEnabled() && !cluster.haveFenceDevice) {
-            // nobody could stop a node that is lost, so nothing is started that may be there
+            // A lost node could not be fenced, so do not start anything that might be running
+            // there.
             resource.managed = false;
         }
         if (!resource.managed) {
@@ -153,7 +154,7 @@ final class Placement {
         return best;
     }
 
-    /** Settles on a node, or on none; forced where the score does not matter. */
+    /** Assigns a resource to a node, or to none if the node is null. {@code forced} means regardless of the score. */
     void assign(Resource resource, @Nullable Node node, boolean forced) {
         if (!(resource instanceof Primitive primitive)) {
             resource.children().forEach(child -> assign(child, node, forced));
@@ -223,7 +224,7 @@ final class Placement {
         return group.colocated ? place : null;
     }
 
-    /** The group goes where its first member goes; others follow its last. */
+    /** Moves the group's own colocations to its first member, and those of its dependents to its last member. */
     private static void spreadColocations(Group group) {
         group.first().withOthers.addAll(group.withOthers);
         boolean anyUnmanaged = !group.first().managed;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A resource with an agent. */
+/** A primitive: a resource that is managed by an agent. */
 final class Primitive extends Resource {
     final String standard;
     final @Nullable String provider;
@@ -16,7 +16,7 @@ final class Primitive extends Resource {
     final List<Element> operations;
     final Map<String, Integer> utilization = new LinkedHashMap<>();
 
-    /** Nodes where a migration that failed may have left it. */
+    /** Nodes on which an incomplete migration may have left it running. */
     final List<Node> danglingMigrations = new ArrayList<>();
 
     @Nullable Node migrationSource;
@@ -24,7 +24,7 @@ final class Primitive extends Resource {
     @Nullable String pendingTask;
     @Nullable Node pendingNode;
 
-    /** Used to sort the instances of a promotable clone; -1 as long as it is not known. */
+    /** Sort key for the instances of a promotable clone; -1 while unknown. */
     int promotionScore;
 
     Primitive(
@@ -40,7 +40,7 @@ final class Primitive extends Resource {
         this.operations = operations;
     }
 
-    /** The agent as people write it: {@code ocf:heartbeat:IPaddr2}. */
+    /** Returns the full agent name, such as {@code ocf:heartbeat:IPaddr2}. */
     String agent() {
         return provider == null ? standard + ':' + type : standard + ':' + provider + ':' + type;
     }

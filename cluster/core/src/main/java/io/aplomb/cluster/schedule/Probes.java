@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Plans to look for resources on nodes where nobody knows whether they run. */
+/** Plans probes for resources whose state on a node is unknown. */
 final class Probes {
     private final Cluster cluster;
     private final ActionFactory actions;
@@ -25,7 +25,7 @@ final class Probes {
             }
             String probed = node.attribute("probe_complete");
             if (probed != null && !Settings.isTrue(probed, false)) {
-                // how clusters before 1.1.14 asked for all to be probed again
+                // Clusters before Pacemaker 1.1.14 requested a full reprobe in this way.
                 Action again =
                         actions.ofCluster("probe_complete-" + node.name, "probe_complete", node);
                 again.meta.put("op_no_wait", "true");
@@ -68,7 +68,7 @@ final class Probes {
         return planAnonymous(clone, node);
     }
 
-    /** Where instances have no names one is enough to look: best the one already seen there. */
+    /** Probes one instance of an anonymous clone, preferably the one already known on the node. */
     private boolean planAnonymous(CloneSet clone, Node node) {
         Resource child = null;
         for (Resource instance : clone.instances) {
@@ -123,7 +123,7 @@ final class Probes {
         return allowed == null || allowed.discovery != Candidate.Discovery.NEVER;
     }
 
-    /** Makes what waits for a stop or a start wait for the probes that may show it is needed. */
+    /** Orders stops and restarts after the probes whose results may make them necessary. */
     void order() {
         for (Resource resource : cluster.resources) {
             resource.eachPrimitive(this::orderRestarts);
@@ -151,7 +151,7 @@ final class Probes {
         }
     }
 
-    /** What cannot be looked for keeps idle instances from starting, but stops nobody. */
+    /** An unrunnable probe blocks the start of inactive instances, but stops no active one. */
     private static void orderInstanceStarts(Action probe, Action.Input after) {
         Action start = after.action;
         boolean concerned =

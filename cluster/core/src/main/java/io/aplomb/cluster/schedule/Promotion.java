@@ -7,12 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Chooses which instances of a clone are promoted.
- *
- * <p>Source: Pacemaker Explained, "Promotable clones"; scores are the node attributes {@code
- * master-RESOURCE} that {@code crm_master} sets.
- */
+/** Selects the instances of a clone to promote. <p>Source: Pacemaker Explained, "Promotable clones". The scores are the node attributes {@code master-RESOURCE} that {@code crm_master} sets. */
 final class Promotion {
     private final Cluster cluster;
     private final Colocations colocations;
@@ -23,7 +18,7 @@ final class Promotion {
         this.colocations = colocations;
     }
 
-    /** Where an instance may be promoted it is better placed. */
+    /** Adds positive promotion scores to the placement scores. */
     void addScores(CloneSet clone) {
         for (Resource instance : clone.instances) {
             for (Candidate candidate : instance.allowed.values()) {
@@ -42,7 +37,7 @@ final class Promotion {
         }
     }
 
-    /** The promotion score of an instance on a node; null where nobody set one. */
+    /** Returns an instance's promotion score on a node, or null if none is set. */
     private @Nullable Integer score(CloneSet clone, Resource instance, Node node) {
         if (instance instanceof Primitive primitive) {
             return primitiveScore(clone, primitive, node);
@@ -69,7 +64,7 @@ final class Promotion {
         return value == null ? null : Scores.parse(value);
     }
 
-    /** Whether what a node says of the resource is said of this instance. */
+    /** Returns whether the node's promotion score applies to this instance. */
     private static boolean applies(CloneSet clone, Primitive instance, Node node) {
         boolean known = false;
         if (!instance.unique) {
@@ -168,7 +163,7 @@ final class Promotion {
         return rank.getOrDefault(instance, -1);
     }
 
-    /** The first of the clone are those to be promoted first. */
+    /** Sorts the instances so that those to be promoted come first. */
     private void sort(CloneSet clone) {
         if (clone.promoted >= 0) {
             return;

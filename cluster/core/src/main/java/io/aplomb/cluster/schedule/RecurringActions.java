@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the operations that recur, such as monitors. */
+/** Plans recurring operations, such as monitors. */
 final class RecurringActions {
     private static final Set<String> NEVER_RECUR =
             Set.of(
@@ -29,7 +29,7 @@ final class RecurringActions {
         this.orderings = new Orderings(cluster);
     }
 
-    /** One configured operation. */
+    /** A configured recurring operation. */
     private record Configured(Element op, String name, long intervalMs, Role role) {}
 
     void plan(Primitive resource) {
@@ -74,7 +74,7 @@ final class RecurringActions {
                 : new Configured(op, name, interval, Role.parse(op.attribute("role")));
     }
 
-    /** Two of the same name and interval cannot be told apart: neither is done. */
+    /** Returns whether another operation has the same name and interval. Such operations are indistinguishable, so neither runs. */
     private static boolean isDuplicate(Primitive resource, Element op) {
         int same = 0;
         for (Element other : resource.operations) {
@@ -147,9 +147,9 @@ final class RecurringActions {
         }
     }
 
-    /** Ends a recurring operation. */
+    /** Plans the cancellation of a recurring operation. */
     Action cancel(Resource resource, String task, long intervalMs, @Nullable Node node) {
-        // it takes the place of the operation itself, which has the same key
+        // The cancellation replaces the operation's own action, which has the same key.
         Action cancel =
                 actions.of(
                         resource,

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A resource, as the picture has it; worked on while it is placed and its actions are planned. */
+/** A resource in the scheduler's working state. Mutated during placement and action planning. */
 abstract sealed class Resource permits Primitive, Collective {
 
-    /** What happens to a resource that runs in more places than it may. */
+    /** The {@code multiple-active} policy, for a resource that is active on too many nodes. */
     enum MultipleActive {
         STOP_START,
         STOP_ONLY,
@@ -24,38 +24,38 @@ abstract sealed class Resource permits Primitive, Collective {
         STOP_UNEXPECTED
     }
 
-    /** Its name, the number of the instance included: {@code web:1}. */
+    /** The id, including any instance number: {@code web:1}. */
     final String id;
 
-    /** As configured, template and references resolved. */
+    /** The configuration, with templates and references resolved. */
     final Element xml;
 
     final @Nullable Collective parent;
     final Map<String, String> meta;
     final Map<Node, Candidate> allowed = new LinkedHashMap<>();
 
-    /** Nodes where it was looked for, or ran. */
+    /** Nodes on which its state is known from a probe or another operation. */
     final Set<Node> knownOn = new LinkedHashSet<>();
 
     final List<Node> runningOn = new ArrayList<>();
 
-    /** The newest first. */
+    /** Newest first. */
     final Deque<Action> actions = new ArrayDeque<>();
 
-    /** What spoke for and against nodes, to be told to who asks. */
+    /** The score components, kept for placement traces. */
     final List<Contribution> contributions = new ArrayList<>();
 
     final List<LocationConstraint> locations = new ArrayList<>();
 
-    /** Colocations in which this one depends on another. */
+    /** Colocations in which this resource is the dependent. */
     final List<Colocation> withOthers = new ArrayList<>();
 
-    /** Colocations in which others depend on this one. */
+    /** Colocations in which this resource is the primary. */
     final List<Colocation> othersWith = new ArrayList<>();
 
     final List<TicketConstraint> tickets = new ArrayList<>();
 
-    /** The name in a node's history, where that differs. */
+    /** The name in a node's history, if it differs from the id. */
     @Nullable String historyName;
 
     int priority;
@@ -87,19 +87,19 @@ abstract sealed class Resource permits Primitive, Collective {
     boolean starting;
     boolean stopping;
 
-    /** Of the places it runs in, only those where it does not belong are to be cleared. */
+    /** Whether to stop it only on the nodes where it should not run. */
     boolean stopUnexpected;
 
-    /** Its place is not decided yet. */
+    /** Whether it has not been placed yet. */
     boolean provisional = true;
 
-    /** Its place is being decided; met again, that is a loop. */
+    /** Set while it is being placed, to detect dependency loops. */
     boolean assigning;
 
-    /** Its scores are being merged; met again, that is a loop. */
+    /** Set while its scores are being merged, to detect loops. */
     boolean merging;
 
-    /** Its colocations are being looked through; met again, that is a loop. */
+    /** Set while its colocations are being traversed, to detect loops. */
     boolean visited;
 
     Role role = Role.STOPPED;
@@ -115,7 +115,7 @@ abstract sealed class Resource permits Primitive, Collective {
         this.meta = meta;
     }
 
-    /** Its name without the number of an instance. */
+    /** Returns the id without an instance number. */
     String baseId() {
         return xml.id();
     }
@@ -130,7 +130,7 @@ abstract sealed class Resource permits Primitive, Collective {
         return top;
     }
 
-    /** The clone it is an instance of, or part of an instance of. */
+    /** Returns the clone that contains this resource, or null. */
     @Nullable CloneSet cloneSet() {
         return top() instanceof CloneSet clone ? clone : null;
     }
@@ -139,19 +139,19 @@ abstract sealed class Resource permits Primitive, Collective {
         return !unique && cloneSet() != null;
     }
 
-    /** What a ban of this resource applies to: all instances alike, where they have no names. */
+    /** Returns the resource that a ban applies to: the whole clone for an anonymous instance. */
     Resource banned() {
         return unique ? this : top();
     }
 
-    /** Remembers what spoke for or against a node. */
+    /** Records a score component for a node. */
     void note(Contribution.Cause cause, String name, Node node, int score) {
         if (score != 0) {
             contributions.add(new Contribution(cause, name, node.name, score));
         }
     }
 
-    /** Remembers what a change did to the scores. */
+    /** Records the score changes since {@code before} as score components. */
     void noteChanges(Contribution.Cause cause, String name, Map<Node, Integer> before) {
         allowed.forEach(
                 (node, candidate) -> {
@@ -167,7 +167,7 @@ abstract sealed class Resource permits Primitive, Collective {
         return scores;
     }
 
-    /** Itself, or all primitives in it. */
+    /** Applies the action to this resource if it is a primitive, or else to all primitives in it. */
     void eachPrimitive(Consumer<Primitive> what) {
         children().forEach(child -> child.eachPrimitive(what));
     }
@@ -181,14 +181,14 @@ abstract sealed class Resource permits Primitive, Collective {
         return runningOn.isEmpty() ? null : runningOn.getFirst();
     }
 
-    /** Where it runs now, with what its members run on. */
+    /** Returns the nodes on which it or its members currently run. */
     Set<Node> nodesNow() {
         Set<Node> nodes = new LinkedHashSet<>();
         eachPrimitive(primitive -> nodes.addAll(primitive.runningOn));
         return nodes;
     }
 
-    /** Where it will run. */
+    /** Returns the nodes to which it or its members are assigned. */
     Set<Node> nodesNext() {
         Set<Node> nodes = new LinkedHashSet<>();
         eachPrimitive(
@@ -204,7 +204,7 @@ abstract sealed class Resource permits Primitive, Collective {
 
     abstract Role roleNext();
 
-    /** Whether it runs: all of it, or any part. */
+    /** Returns whether it is active: entirely if {@code all} is true, otherwise at least partly. */
     abstract boolean isActive(boolean all);
 
     @Nullable String meta(String name) {

@@ -2,7 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** Plans what brings each resource from what it is to what it is to be. */
+/** Plans the actions that take each resource from its current to its desired state. */
 final class ResourceActions {
     private final Cluster cluster;
     private final ActionFactory actions;
@@ -52,7 +52,7 @@ final class ResourceActions {
         var _ = actions.moment(group, task, true, true);
     }
 
-    /** Where a resource is active now: in how many places, and the one that matters. */
+    /** The number of nodes on which a resource is active, and the one treated as its current node. */
     private record Active(@Nullable Node current, int all, int clean) {
         static Active of(Primitive resource) {
             Node active = null;
@@ -162,7 +162,7 @@ final class ResourceActions {
                 && !resource.nextRole.below(Role.STARTED);
     }
 
-    /** The steps down and up again to the role it has: needed only for a restart. */
+    /** Plans the actions down to Stopped and back up to the current role. They are required only for a restart. */
     private void restart(
             Primitive resource, @Nullable Node current, boolean needed, boolean mustPromote) {
         Role role = resource.role;
@@ -196,7 +196,7 @@ final class ResourceActions {
         }
     }
 
-    /** The next role on the way from one to another. */
+    /** Returns the next intermediate role between two roles. */
     private static Role step(Role from, Role to) {
         return switch (from) {
             case UNKNOWN -> to == Role.UNKNOWN ? Role.UNKNOWN : Role.STOPPED;
@@ -228,7 +228,7 @@ final class ResourceActions {
         };
     }
 
-    /** Plans one step; false where there is none to take. */
+    /** Plans the action for one role change. Returns false if there is none. */
     private boolean take(
             Primitive resource, Role from, Role to, @Nullable Node node, boolean optional) {
         return switch (from) {
@@ -274,7 +274,7 @@ final class ResourceActions {
         boolean optional = isOptional;
         for (Node node : resource.runningOn) {
             if (resource.stopUnexpected && node == resource.assigned) {
-                // it is where it belongs; only the others are too many
+                // This is the expected node; only the others must stop.
                 continue;
             }
             if (resource.stopUnexpected) {
@@ -337,7 +337,7 @@ final class ResourceActions {
         var _ = actions.promote(resource, node, optional);
     }
 
-    /** Has the history of a resource removed from a node. */
+    /** Plans the deletion of a resource's history from a node. */
     void delete(Primitive resource, @Nullable Node node, boolean optional) {
         if (resource.failed || node == null || node.unclean || !node.online) {
             return;

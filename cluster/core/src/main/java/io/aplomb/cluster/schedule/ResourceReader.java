@@ -14,11 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads resources.
- *
- * <p>Source: Pacemaker Explained, "Resources" and "Collective Resources".
- */
+/** Reader for the resources section. <p>Source: Pacemaker Explained, "Resources" and "Collective Resources". */
 final class ResourceReader {
     private final Cluster cluster;
     private final Map<String, Element> templates = new LinkedHashMap<>();
@@ -40,7 +36,7 @@ final class ResourceReader {
         ConfigurationReader.sortByPriority(cluster.resources);
     }
 
-    /** Makes one more instance of a clone; one beyond those asked for is an orphan. */
+    /** Adds an instance to a clone. An instance beyond {@code clone-max} is an orphan. */
     Resource newInstance(CloneSet clone) {
         boolean extra = clone.made >= clone.max;
         Element child = child(clone.xml);
@@ -56,7 +52,7 @@ final class ResourceReader {
         return instance;
     }
 
-    /** A resource that only a node's history knows. */
+    /** Creates a resource that exists only in a node's history. */
     Primitive newOrphan(String id, Element history) {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", id);
@@ -112,7 +108,7 @@ final class ResourceReader {
         return new Primitive(xml.id() + instance, xml, parent, metaOf(xml, parent), operations);
     }
 
-    /** Only agents of class ocf know what it is to be promoted. */
+    /** Returns false for a promotable clone of a non-OCF agent, which cannot be promoted. */
     private boolean mayBeCloned(Element xml) {
         boolean promotable =
                 xml.is("master") || Settings.isTrue(metaOf(xml, null).get("promotable"), false);
@@ -131,7 +127,7 @@ final class ResourceReader {
 
     private CloneSet clone(Element xml) {
         Map<String, String> meta = metaOf(xml, null);
-        // a little, so that instances are not shuffled
+        // A small stickiness keeps instances from being shuffled.
         meta.putIfAbsent("resource-stickiness", "1");
         CloneSet clone = new CloneSet(xml.id(), xml, meta);
         if (xml.is("master")) {
@@ -232,7 +228,7 @@ final class ResourceReader {
                         cluster.settings.noQuorumPolicy() == Settings.QuorumPolicy.IGNORE;
                 resource.needsQuorum = device || fencing || !quorumIgnored;
                 if (device || resource instanceof CloneSet) {
-                    // what fences must not wait for fencing
+                    // A fence device must not wait for fencing.
                     resource.needsFencing = !device && fencing;
                 } else {
                     resource.needsFencing = fencing;
@@ -291,13 +287,13 @@ final class ResourceReader {
             clone.promotedMax = number(clone, "promoted-max", "master-max");
             clone.promotedMaxPerNode = number(clone, "promoted-node-max", "master-node-max");
         }
-        // one even where none is wanted: what is still there from before belongs to it
+        // Create at least one instance, to own any history left from before.
         for (int i = 0; i < Math.max(1, clone.max); i++) {
             newInstance(clone);
         }
     }
 
-    /** The classes of agents that cannot tell one instance from another. */
+    /** Returns whether an agent is of a class that does not support unique instances. */
     private static boolean hasNamelessAgent(Element xml) {
         for (Element child : xml.children()) {
             boolean nameless =
@@ -326,7 +322,7 @@ final class ResourceReader {
         return Element.of("none", Map.of());
     }
 
-    /** The resource with what its template gives it; its own operations and values win. */
+    /** Returns the resource merged with its template. Its own operations and values take precedence. */
     private Element withTemplate(Element configured) {
         String name = configured.attribute("template");
         Element template = name == null ? null : templates.get(name);

@@ -3,7 +3,7 @@ package io.aplomb.cluster.schedule;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a resource is on a node, from less to more. */
+/** The role of a resource on a node, in ascending order. */
 public enum Role {
     UNKNOWN("Unknown"),
     STOPPED("Stopped"),
@@ -17,12 +17,12 @@ public enum Role {
         this.text = text;
     }
 
-    /** As Pacemaker writes it. */
+    /** Returns Pacemaker's name for the role. */
     public String text() {
         return text;
     }
 
-    /** Reads a role, the names used before Pacemaker 2.1 included; UNKNOWN for anything else. */
+    /** Parses a role, including the names used before Pacemaker 2.1. Returns UNKNOWN for anything else. */
     public static Role parse(@Nullable String text) {
         if (text == null) {
             return UNKNOWN;

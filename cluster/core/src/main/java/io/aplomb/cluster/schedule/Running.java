@@ -2,7 +2,7 @@ package io.aplomb.cluster.schedule;
 
 import io.aplomb.cluster.rules.Scores;
 
-/** Notes where resources run, and what running in too many places leads to. */
+/** Records where resources are active, and applies the {@code multiple-active} policy. */
 final class Running {
     private final Cluster cluster;
 
@@ -26,7 +26,7 @@ final class Running {
         if (!resource.managed) {
             cluster.prefer(resource, node, Scores.INFINITY);
             for (Resource p = resource.parent; p != null && node.online; p = p.parent) {
-                // to stay is said of the member only
+                // Only the member is pinned to the node, not its parents.
                 p.runningOn.add(node);
             }
             return;
@@ -39,9 +39,7 @@ final class Running {
         }
     }
 
-    /**
-     * In how many places it runs, as far as that matters: what needs no fencing ignores the lost.
-     */
+    /** Returns the number of nodes on which it is active. Lost nodes count only if it requires fencing. */
     static int places(Primitive resource) {
         int places = 0;
         for (Node node : resource.runningOn) {
@@ -80,7 +78,7 @@ final class Running {
         if (resource.priority == 0 || failed) {
             return;
         }
-        // one more for what is promoted, so that it outweighs its like
+        // Add one for the promoted role, so that it outweighs the other instances.
         int weight = resource.role == Role.PROMOTED ? resource.priority + 1 : resource.priority;
         node.priority = Scores.add(node.priority, weight);
     }

@@ -4,25 +4,22 @@ import io.aplomb.cluster.model.Element;
 import java.time.OffsetDateTime;
 import java.util.List;
 
-/**
- * Decides where each resource belongs and which actions lead there: one pure function of the
- * cluster information base and the time.
- */
+/** Computes where each resource should run and the actions that get it there, as a pure function of the CIB and the time. */
 public final class Scheduler {
     private Scheduler() {}
 
-    /** The decision for a state of a cluster. */
+    /** Runs the scheduler on a CIB. */
     public static Decision decide(Element cib, OffsetDateTime now) {
         Cluster cluster = ConfigurationReader.read(cib, now);
         return decide(cluster);
     }
 
-    /** The lists of nodes and resources of a state. */
+    /** Returns the node and resource lists of a CIB, as text. */
     public static String status(Element cib, OffsetDateTime now) {
         return StatusText.of(ConfigurationReader.read(cib, now), false);
     }
 
-    /** A state as {@link Decision#statusBefore} tells it, without deciding anything. */
+    /** Returns the same text as {@link Decision#statusBefore}, without scheduling. */
     public static String statusBefore(Element cib, OffsetDateTime now) {
         return statusBefore(ConfigurationReader.read(cib, now));
     }

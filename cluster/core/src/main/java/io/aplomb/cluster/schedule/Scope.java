@@ -5,17 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What a status is told of: some nodes or all, some resources or all.
- *
- * @param nodes names; empty for all
- * @param resources as they are shown, without the number of an instance that has none; empty for
- *     all
- */
+/** Filter for the nodes and resources that a status report shows. @param nodes the node names; empty for all @param resources the display names, without instance numbers for anonymous clones; empty for all */
 record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
     static final Scope ALL = new Scope(Optional.empty(), Optional.empty());
 
-    /** What two words mean, each a name or a tag; empty for all. Nothing has an unknown name. */
+    /** Creates a filter from a node and a resource argument, each a name, a tag, or empty for all. An unknown name matches nothing. */
     static Scope of(Cluster cluster, String node, String resource) {
         return new Scope(nodes(cluster, node), resources(cluster, resource));
     }
@@ -48,7 +42,7 @@ record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
                 names.isEmpty() ? Set.copyOf(cluster.tags.getOrDefault(word, List.of())) : names);
     }
 
-    /** The name of a resource for people: only instances that differ have a number. */
+    /** Returns a resource's display name. Only unique clone instances have a number. */
     static String shownName(Resource resource) {
         return resource.unique ? resource.id : resource.baseId();
     }
@@ -61,7 +55,7 @@ record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
         return resources.isEmpty() || resources.get().contains(resource);
     }
 
-    /** Whether a resource is meant: it, what it is in, or what is in it. */
+    /** Returns whether the resource, an ancestor or a descendant is selected. */
     boolean has(Resource resource) {
         if (resources.isEmpty() || hasName(shownName(resource.top()))) {
             return true;
@@ -76,7 +70,7 @@ record Scope(Optional<Set<String>> nodes, Optional<Set<String>> resources) {
         return inside[0];
     }
 
-    /** Whether something runs on a node that is meant. */
+    /** Returns whether the resource runs on a selected node. */
     boolean isPlaceOf(Resource resource) {
         return nodes.isEmpty() || resource.nodesNow().stream().anyMatch(node -> hasNode(node.name));
     }

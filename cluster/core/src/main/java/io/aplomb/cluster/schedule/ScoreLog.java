@@ -6,19 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The scores by which places were chosen, as {@code crm_simulate --show-scores} writes them. */
+/** Log of the placement scores, in the format of {@code crm_simulate --show-scores}. */
 final class ScoreLog {
     private final List<Line> lines = new ArrayList<>();
     private final List<Told> told = new ArrayList<>();
 
-    /** A line of either kind, in the order in which they came about. */
+    /** A score or utilization line. Lines are kept in the order in which they were logged. */
     private record Told(boolean ofUtilization, String text) {}
 
-    /**
-     * One score.
-     *
-     * @param text as it is shown
-     */
+    /** One score. @param text the formatted line */
     record Line(
             String resource, @Nullable String node, int score, boolean promotion, String text) {}
 
@@ -77,7 +73,7 @@ final class ScoreLog {
         told.add(new Told(false, line.text()));
     }
 
-    /** What is left of each node's capacities at this moment. */
+    /** Logs the current remaining capacity of each node. */
     void addCapacities(String moment, List<Node> nodes) {
         for (Node node : nodes) {
             String text = moment + ": " + node.name + " capacity:" + amounts(node.capacity);
@@ -85,7 +81,7 @@ final class ScoreLog {
         }
     }
 
-    /** What a resource takes of the node it was placed on. */
+    /** Logs the capacity that a resource uses on its assigned node. */
     void addUse(Primitive resource, Node node) {
         String where = resource.id + " utilization on " + node.name + ':';
         String text = "pcmk__finalize_assignment: " + where + amounts(resource.utilization);
@@ -102,7 +98,7 @@ final class ScoreLog {
         return lines;
     }
 
-    /** The lines of scores, of utilization, or of both. */
+    /** Returns the score lines, the utilization lines, or both. */
     List<String> texts(boolean scores, boolean utilization) {
         return told.stream()
                 .filter(line -> line.ofUtilization() ? utilization : scores)

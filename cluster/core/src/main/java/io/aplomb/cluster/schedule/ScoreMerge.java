@@ -5,30 +5,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds to a resource's scores those of the resources that want to follow it, and of those that want
- * to follow them, the weaker the colocation the less.
- */
+/** Adds the scores of colocated resources to a resource's own, transitively, weighted by the colocation scores. */
 final class ScoreMerge {
-    /** A score no sum arrives at: the node would be wanted, but not by those that follow. */
+    /** Sentinel outside the score range: the resource prefers the node, but its dependents do not. */
     private static final int UNWANTED = -100 * Scores.INFINITY;
 
     private ScoreMerge() {}
 
-    /**
-     * How it is done.
-     *
-     * @param positiveOnly nothing falls below 0 by it
-     * @param optional nothing of it is kept where no node remained
-     * @param forward those this one follows, instead of those that follow it
-     */
+    /** Merge options. @param positiveOnly whether the merge may not push a score below 0 @param optional whether to discard the merge if it leaves no usable node @param forward whether to follow primaries instead of dependents */
     record Mode(boolean positiveOnly, boolean optional, boolean forward) {
         Mode optionally() {
             return new Mode(positiveOnly, true, forward);
         }
     }
 
-    /** Changes a table of scores; replaces its content as a whole. */
+    /** Merges the source's scores into a table, replacing the table's entries. */
     static void merge(
             Resource source,
             Map<Node, Candidate> scores,
@@ -52,7 +43,7 @@ final class ScoreMerge {
 
     private static void mergeGroup(
             Group group, Map<Node, Candidate> scores, String attribute, float factor, Mode mode) {
-        // the first member's scores have those of the others in them
+        // The first member's scores already include those of the other members.
         merge(group.first(), scores, attribute, factor, mode);
         for (Colocation colocation : List.copyOf(group.othersWith)) {
             merge(
@@ -111,7 +102,7 @@ final class ScoreMerge {
         for (Candidate candidate : scores.values()) {
             int best = best(source, attribute, value(candidate.node, attribute));
             if ((factor < 0 && best < 0) || candidate.score == UNWANTED) {
-                // what the follower avoids must not become what is wanted
+                // Two negative values must not turn an avoided node into a preferred one.
                 continue;
             }
             float exact = factor * best;
@@ -132,7 +123,7 @@ final class ScoreMerge {
         return attribute.equals("#uname") ? node.name : node.attribute(attribute);
     }
 
-    /** The best score the source has on any node with this value. */
+    /** Returns the source's best score on any available node with this attribute value. */
     private static int best(Resource source, String attribute, @Nullable String value) {
         int best = -Scores.INFINITY;
         for (Candidate candidate : source.allowed.values()) {

@@ -6,15 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cluster's properties, with Pacemaker's defaults.
- *
- * <p>Source: Pacemaker Explained, "Cluster-Wide Configuration", and pacemaker-schedulerd(7).
- *
- * @param healthBase what the health of a node starts from, with strategy {@code progressive}
- * @param shutdownLockLimitMs how long a resource waits for its node; 0 for ever
- * @param fencingTimeoutMs for one fencing, in milliseconds
- */
+/** The cluster properties, with Pacemaker's defaults. <p>Source: Pacemaker Explained, "Cluster-Wide Configuration", and pacemaker-schedulerd(7). @param healthBase the initial health score of a node under the {@code progressive} strategy @param shutdownLockLimitMs how long a resource stays locked to its node; 0 for no limit @param fencingTimeoutMs the timeout of one fencing action */
 public record Settings(
         Map<String, String> all,
         QuorumPolicy noQuorumPolicy,
@@ -43,7 +35,7 @@ public record Settings(
         int migrationLimit,
         long clusterDelayMs) {
 
-    /** What a partition without quorum does. */
+    /** The {@code no-quorum-policy}. */
     enum QuorumPolicy {
         STOP,
         FREEZE,
@@ -84,7 +76,7 @@ public record Settings(
                 millis(values, "cluster-delay", 60_000));
     }
 
-    /** Suicide is only for a partition that lost quorum, not for one that never had it. */
+    /** Downgrades the suicide policy to stop for a partition that never had quorum. */
     Settings wherePanicIsOf(boolean everQuorate) {
         return everQuorate || noQuorumPolicy != QuorumPolicy.SUICIDE
                 ? this
@@ -122,7 +114,7 @@ public record Settings(
             case "ignore" -> QuorumPolicy.IGNORE;
             case "freeze" -> QuorumPolicy.FREEZE;
             case "demote" -> QuorumPolicy.DEMOTE;
-            // without fencing nobody could be made to end himself
+            // Suicide requires fencing.
             case "suicide" -> fencing ? QuorumPolicy.SUICIDE : QuorumPolicy.STOP;
             default -> QuorumPolicy.STOP;
         };
@@ -171,7 +163,7 @@ public record Settings(
         }
     }
 
-    /** Pacemaker's words of yes and no; anything else is as good as absent. */
+    /** Parses one of Pacemaker's boolean values. Returns the default for anything else. */
     static boolean isTrue(@Nullable String text, boolean otherwise) {
         return switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "y", "1" -> true;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** The status section as it is after simulated actions. */
+/** The status section as updated by simulated actions. */
 final class SimulatedStatus {
     private final Cluster cluster;
     private final Digests digests;
@@ -24,12 +24,12 @@ final class SimulatedStatus {
         this.cib = cluster.cib;
     }
 
-    /** As crm_simulate writes it, cancels as entries of their own, and tells it. */
+    /** Returns the CIB as crm_simulate writes and displays it, with entries for cancellations. */
     Element told() {
         return cib;
     }
 
-    /** Where what was cancelled is forgotten, or it would be cancelled again and again. */
+    /** Returns the CIB without the cancelled operations, which would otherwise be cancelled again on every run. */
     Element settled() {
         Element settled = cib;
         for (Cancelled each : cancelled) {
@@ -47,13 +47,13 @@ final class SimulatedStatus {
         return NodeStates.changed(cib, node.id, node.name, change);
     }
 
-    /** The node is down, and nothing is known of it. */
+    /** Marks a node as down and clears its status. */
     void fenced(Node node) {
         cancelled.removeIf(each -> each.node == node);
         cib = changeNode(cib, node, NodeStates::down);
     }
 
-    /** An operation is done, with this result. */
+    /** Records the result of an operation. */
     void done(Primitive resource, Action action, int expected, int rc) {
         Node node = java.util.Objects.requireNonNull(action.node);
         if (action.is(Task.CANCEL)) {
@@ -77,10 +77,7 @@ final class SimulatedStatus {
                                 state, list -> inResource(list, resource, change)));
     }
 
-    /**
-     * Where one node's history has a resource twice, the second counts for the first from then on.
-     * Pacemaker updates a node's status as a whole, and matches its parts by their identifiers.
-     */
+    /** Merges duplicate resource entries in a node's history into the first one. Pacemaker updates a node's status as a whole and matches its parts by id. */
     private static Element withTwinsMerged(Element list) {
         Map<String, Element> merged = new LinkedHashMap<>();
         list.children().forEach(entry -> merged.merge(entry.id(), entry, SimulatedStatus::merge));
@@ -130,7 +127,7 @@ final class SimulatedStatus {
         Element fresh = Element.of("lrm_resource", attributes);
         long known = list.children().stream().filter(child -> child.id().equals(id)).count();
         if (known > 1) {
-            // Pacemaker does not choose between twins, and counts calls from the start
+            // Pacemaker does not choose between duplicate entries, and restarts the call count.
             List<Element> all = withTwinsMerged(list.withChild(change.apply(fresh))).children();
             return list.withChildren(all.subList(0, all.size() - 1));
         }
@@ -212,7 +209,7 @@ final class SimulatedStatus {
         return task.equals(Task.RELOAD) || task.equals(Task.RELOAD_AGENT) ? Task.START : task;
     }
 
-    /** A failure counts; the lines say how. */
+    /** Increments the fail count and returns the output lines that describe the change. */
     List<String> failed(String resource, Action action, int rc) {
         if (rc == OperationReader.RC_NOT_RUNNING && action.intervalMs == 0) {
             return List.of();

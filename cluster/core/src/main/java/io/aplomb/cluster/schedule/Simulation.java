@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Goes the way of a graph on paper: what is done in which order, and what is then known of nodes.
- */
+/** Simulates the execution of a transition graph, producing the action order and the resulting status. */
 final class Simulation {
     private final Cluster cluster;
     private final Graph graph;
@@ -30,22 +28,22 @@ final class Simulation {
         this.status = new SimulatedStatus(cluster);
     }
 
-    /** The lines of what was done. */
+    /** Returns one line per executed action. */
     String text() {
         return text.toString();
     }
 
-    /** The information base as it is then. */
+    /** Returns the resulting CIB. */
     Element cib() {
         return status.settled();
     }
 
-    /** The same, as it is told. */
+    /** Returns the resulting CIB in the form used for display. */
     Element told() {
         return status.told();
     }
 
-    /** Whether all was done that was to be done, or that a failure left to be done. */
+    /** Returns whether all actions were executed, or a failure aborted the transition. */
     boolean complete() {
         return aborted || fired.size() == graph.synapses().size();
     }
@@ -68,14 +66,14 @@ final class Simulation {
         }
     }
 
-    /** What waits for a step that failed waits for ever, unless it is of the highest priority. */
+    /** Returns whether all inputs are done. A failed input blocks the action unless it has the highest priority. */
     private boolean isReady(Graph.Synapse synapse) {
         boolean first = synapse.priority() >= Scores.INFINITY;
         return wanted(synapse).stream()
                 .allMatch(action -> done.contains(action) || (first && failed.contains(action)));
     }
 
-    /** Whether a step is made even after another failed. */
+    /** Returns whether an action is executed even after another has failed. */
     private static boolean isMade(Graph.Synapse synapse) {
         return synapse.action().pseudo || synapse.priority() >= Scores.INFINITY;
     }
@@ -150,11 +148,7 @@ final class Simulation {
         aborted = true;
     }
 
-    /**
-     * How an action is to fail.
-     *
-     * @param resource the name by which the resource was called
-     */
+    /** An injected failure. @param resource the name that the injection used for the resource */
     private record Failure(String resource, int rc) {}
 
     private Optional<Failure> failure(Primitive resource, Action action) {
@@ -181,7 +175,7 @@ final class Simulation {
         text.append("  * ").append(what).append('\n');
     }
 
-    /** The name by which a node is told of a resource. */
+    /** Returns the name under which a node's executor knows the resource. */
     private String shownName(Action action) {
         if (!(action.resource instanceof Primitive resource)) {
             return action.resource == null ? "" : action.resource.id;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A stable merge sort that bears an order that is not transitive. */
+/** Stable merge sort that tolerates a non-transitive comparator. */
 final class StableSort {
     private StableSort() {}
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads which nodes are there, and what ran on them. */
+/** Reader for the status section: tickets, node states and operation histories. */
 final class StatusReader {
     private final Cluster cluster;
     private final Fencing fencing;
@@ -151,10 +151,7 @@ final class StatusReader {
         return Settings.isTrue(terminate, false) || (first >= '1' && first <= '9');
     }
 
-    /**
-     * A node that is gone runs nothing; but where nodes are fenced, what ran there may start
-     * elsewhere only after that.
-     */
+    /** Reads the histories. An offline node's is skipped unless fencing or shutdown locks are enabled, because only then can its resources not simply start elsewhere. */
     private void readHistories() {
         boolean ofAll = cluster.settings.fencingEnabled() || cluster.settings.shutdownLock();
         for (Element state : cluster.status().children("node_state")) {

@@ -13,12 +13,9 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * What a state tells of nodes, resources and what was done with them, in the words and the elements
- * of Pacemaker's {@code crm_mon}. Pure; reading it decides nothing.
- */
+/** The status of nodes, resources and operations in a CIB, in the text and XML forms of Pacemaker's {@code crm_mon}. Performs no I/O and does not run the scheduler. */
 public final class StatusReport {
-    /** What nodes tell of themselves since Pacemaker 2.1.5. */
+    /** The node attribute in which nodes report their feature set since Pacemaker 2.1.5. */
     private static final String FEATURES = "#feature-set";
 
     private final Cluster cluster;
@@ -29,38 +26,16 @@ public final class StatusReport {
         this.scope = scope;
     }
 
-    /**
-     * What is shown of resources.
-     *
-     * @param inactive those that do not run, too
-     * @param each instance of a clone on a line of its own
-     * @param brief resources are counted by agent and node
-     */
+    /** Display options for resources. @param inactive whether to include inactive resources @param each whether to show each clone instance on its own line @param brief whether to count resources by agent and node */
     public record Shown(boolean inactive, boolean each, boolean brief) {}
 
-    /**
-     * One operation that failed.
-     *
-     * @param entry of the history
-     */
+    /** A failed operation. @param entry its history entry */
     public record Failure(String resource, String node, Element entry) {}
 
-    /**
-     * A constraint that keeps a resource away from a node.
-     *
-     * @param promotedOnly it may run there, but not promoted
-     */
+    /** A location constraint that keeps a resource off a node. @param promotedOnly whether it only prevents promotion there */
     public record Ban(String id, String resource, String node, int score, boolean promotedOnly) {}
 
-    /**
-     * What was done with a resource on a node.
-     *
-     * @param resource without the number of an instance, where the instances are all alike
-     * @param entry the name in the history
-     * @param operations entries of the history, the oldest first
-     * @param failCount INFINITY at most; 0 where nothing failed
-     * @param lastFailureS in seconds since 1970; 0 where it is not known
-     */
+    /** The operation history of a resource on a node. @param resource the display name, without an instance number for anonymous clones @param entry the name in the history @param operations the history entries, oldest first @param failCount at most INFINITY; 0 if nothing failed @param lastFailureS in seconds since the epoch; 0 if unknown */
     public record Done(
             String resource,
             String entry,
@@ -69,58 +44,47 @@ public final class StatusReport {
             int failCount,
             long lastFailureS,
             List<Element> operations) {
-        /** Keeps a copy. */
+        /** Copies the list. */
         public Done {
             operations = List.copyOf(operations);
         }
     }
 
-    /** What was done with the resources of a node. */
+    /** The resource histories of a node. */
     public record NodeHistory(String node, String id, List<Done> resources) {
-        /** Keeps a copy. */
+        /** Copies the list. */
         public NodeHistory {
             resources = List.copyOf(resources);
         }
     }
 
-    /**
-     * One node.
-     *
-     * @param state in words, as {@code online}
-     * @param running a line for each resource that runs there, without the node's name
-     * @param element as in the XML
-     */
+    /** The status of one node. @param state the state as text, such as {@code online} @param running one line per resource running on it, without the node name @param element the XML form */
     public record NodeLine(
             String name, String id, String state, List<String> running, Element element) {
-        /** Keeps a copy. */
+        /** Copies the list. */
         public NodeLine {
             running = List.copyOf(running);
         }
     }
 
-    /** Reads a state. */
+    /** Reads the status from a CIB. */
     public static StatusReport of(Element cib, OffsetDateTime now) {
         Cluster cluster = ConfigurationReader.read(cib, now);
         new ConstraintReader(cluster).readLocations();
         return new StatusReport(cluster, Scope.ALL);
     }
 
-    /**
-     * The same of some nodes and resources only.
-     *
-     * @param node a name or a tag; empty for all
-     * @param resource a name or a tag; empty for all
-     */
+    /** Returns a report restricted to some nodes and resources. @param node a name or a tag; empty for all @param resource a name or a tag; empty for all */
     public StatusReport only(String node, String resource) {
         return new StatusReport(cluster, Scope.of(cluster, node, resource));
     }
 
-    /** The cluster's properties, with the defaults. */
+    /** Returns the cluster properties, including defaults. */
     public Settings settings() {
         return cluster.settings;
     }
 
-    /** What is done without a majority, as a sentence of Pacemaker's. */
+    /** Returns Pacemaker's description of the no-quorum policy. */
     public String quorumPolicyInWords() {
         return switch (cluster.settings.noQuorumPolicy()) {
             case STOP -> "Stop ALL resources";
@@ -131,17 +95,17 @@ public final class StatusReport {
         };
     }
 
-    /** What {@code no-quorum-policy} is, in Pacemaker's word. */
+    /** Returns the value of {@code no-quorum-policy}. */
     public String quorumPolicy() {
         return cluster.settings.noQuorumPolicy().name().toLowerCase(java.util.Locale.ROOT);
     }
 
-    /** Whether a fence device is configured. */
+    /** Returns whether a fence device is configured. */
     public boolean hasFenceDevice() {
         return cluster.haveFenceDevice;
     }
 
-    /** The node that leads, as the state has it. */
+    /** Returns the leader (DC) recorded in the CIB. */
     public Optional<NodeLine> leader() {
         return new StatusReport(cluster, Scope.ALL)
                 .nodeLines().stream()
@@ -149,37 +113,37 @@ public final class StatusReport {
                         .findFirst();
     }
 
-    /** How many instances of resources there are. */
+    /** Returns the number of resource instances. */
     public int instances() {
         return StatusText.instances(cluster)[0];
     }
 
-    /** How many of them are not to run. */
+    /** Returns the number of disabled instances. */
     public int disabled() {
         return StatusText.instances(cluster)[1];
     }
 
-    /** How many of them nothing may be done with, because of a failure. */
+    /** Returns the number of instances that a failure has blocked. */
     public int blocked() {
         return StatusText.instances(cluster)[2];
     }
 
-    /** How many nodes there are, whatever is told of. */
+    /** Returns the number of nodes, ignoring the filter. */
     public int nodeCount() {
         return cluster.nodes.size();
     }
 
-    /** The list of nodes: each line begins with {@code " * "}. */
+    /** Returns the node list; each line starts with {@code " * "}. */
     public String nodes() {
         return StatusText.nodes(cluster, scope);
     }
 
-    /** The resources, in the same way. */
+    /** Returns the resource list, in the same format as {@link #nodes}. */
     public String resources(Shown shown) {
         return StatusText.resources(cluster, text(shown));
     }
 
-    /** Those of which not all runs, with {@link #nodeLines} for the rest. */
+    /** Returns the resources that are not fully active; {@link #nodeLines} covers the rest. */
     public String inactiveResources(Shown shown) {
         return StatusText.inactiveResources(cluster, text(shown));
     }
@@ -188,7 +152,7 @@ public final class StatusReport {
         return new StatusText.Shown(true, shown.inactive(), shown.each(), shown.brief(), scope);
     }
 
-    /** The nodes, one by one. */
+    /** Returns the status of each node. */
     public List<NodeLine> nodeLines() {
         return cluster.nodes.stream()
                 .filter(node -> scope.hasNode(node.name))
@@ -209,13 +173,13 @@ public final class StatusReport {
         return node.running.stream().filter(scope::has);
     }
 
-    /** What runs on a node, counted by agent. */
+    /** Returns the resources running on a node, counted by agent. */
     public List<String> runningInBrief(String name) {
         Node node = cluster.node(name);
         return node == null ? List.of() : BriefText.linesOn(running(node).toList());
     }
 
-    /** The attributes of a node that people set, sorted; none of a node that is not there. */
+    /** Returns a node's non-internal attributes, sorted; empty if the node is offline. */
     public Map<String, String> attributes(String name) {
         Map<String, String> shown = new LinkedHashMap<>();
         Node node = cluster.node(name);
@@ -228,10 +192,7 @@ public final class StatusReport {
         return shown;
     }
 
-    /**
-     * What an attribute would be if all hosts answered that a ping resource asks; empty for one
-     * that no such resource on the node sets.
-     */
+    /** Returns the value that a ping resource's attribute has when all its hosts respond; empty if no ping resource on the node sets the attribute. */
     public OptionalInt expected(String name, String attribute) {
         Node node = cluster.node(name);
         if (node == null) {
@@ -258,7 +219,7 @@ public final class StatusReport {
                 || List.of("shutdown", "terminate", "standby").contains(attribute);
     }
 
-    /** What was done on the nodes that are there, in the order of the state. */
+    /** Returns the operation histories of the online nodes, in CIB order. */
     public List<NodeHistory> histories() {
         List<NodeHistory> all = new ArrayList<>();
         for (Element state : cluster.status().children("node_state")) {
@@ -301,20 +262,20 @@ public final class StatusReport {
                 operations);
     }
 
-    /** What is not answered yet has no number, and comes last. */
+    /** Returns the sort key of an entry. Pending operations have no call id and sort last. */
     private static int turn(Element entry) {
         int call = History.number(entry, "call-id", 0);
         return call < 0 ? Integer.MAX_VALUE : call;
     }
 
-    /** Messages to instances, and that nothing ran where nothing should. */
+    /** Returns whether the entry is a notification, or a probe that found the resource stopped. */
     private static boolean saysNothing(Element entry) {
         int rc = History.number(entry, "rc-code", 0);
         return "notify".equals(entry.attribute("operation"))
                 || (History.isProbe(entry) && rc == OperationReader.RC_NOT_RUNNING);
     }
 
-    /** Constraints that keep resources away from nodes, with what rules say now. */
+    /** Returns the location constraints with negative scores, with rules evaluated at the current time. */
     public List<Ban> bans() {
         List<Ban> bans = new ArrayList<>();
         for (LocationConstraint constraint : cluster.locations) {
@@ -339,7 +300,7 @@ public final class StatusReport {
         return bans;
     }
 
-    /** What failed on nodes that are there and still counts. */
+    /** Returns the unexpired failures on online nodes. */
     public List<Failure> failures() {
         return cluster.failures.stream()
                 .filter(failure -> failure.node().online && scope.hasNode(failure.node().name))
@@ -354,20 +315,20 @@ public final class StatusReport {
                 .toList();
     }
 
-    /** The resource in the name of an operation: {@code web_start_0}. */
+    /** Extracts the resource from an operation key such as {@code web_start_0}. */
     private static String resource(Element operation) {
         String key = operation.attribute("operation_key", operation.id());
         return key.replaceFirst("_(migrate_to|migrate_from|[a-zA-Z-]+)_[0-9]+$", "");
     }
 
-    /** A probe where the agent is not installed says that nothing runs there. */
+    /** Returns whether this is a probe whose agent is missing or misconfigured, which counts as "not running". */
     private static boolean isMasked(Element operation) {
         int rc = History.number(operation, "rc-code", 0);
         return History.isProbe(operation)
                 && (rc == OperationReader.RC_NOT_INSTALLED || rc == OperationReader.RC_INVALID);
     }
 
-    /** The set of features of a node; one that runs this program has that of this program. */
+    /** Returns a node's feature set. An Aplomb node that reports none has Aplomb's. */
     private String features(Node node) {
         String told = node.attributes.get(FEATURES);
         if (told != null) {
@@ -405,12 +366,12 @@ public final class StatusReport {
         };
     }
 
-    /** The resources as elements. */
+    /** Returns the resources as XML elements. */
     public List<Element> resourceElements() {
         return elements(resource -> !resource.orphan || resource.isActive(false));
     }
 
-    /** Those of which not all runs, with {@link #runningElements} for the rest. */
+    /** Returns the resources that are not fully active; {@link #runningElements} covers the rest. */
     public List<Element> inactiveResourceElements() {
         return elements(resource -> !resource.orphan && !resource.isActive(true));
     }
@@ -424,7 +385,7 @@ public final class StatusReport {
                 .toList();
     }
 
-    /** What runs on a node. */
+    /** Returns the resources running on a node, as XML elements. */
     public List<Element> runningElements(String name) {
         Node node = cluster.node(name);
         return node == null ? List.of() : running(node).map(this::element).toList();

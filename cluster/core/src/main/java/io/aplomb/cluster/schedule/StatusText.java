@@ -8,9 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The status of a cluster as {@code crm_mon} and {@code crm_simulate} of Pacemaker 2.1 write it.
- */
+/** Formats the cluster status as {@code crm_mon} and {@code crm_simulate} of Pacemaker 2.1 do. */
 final class StatusText {
     private final Cluster cluster;
     private final StringBuilder text = new StringBuilder();
@@ -22,20 +20,13 @@ final class StatusText {
         this.shown = shown;
     }
 
-    /**
-     * What is shown of resources.
-     *
-     * @param pending what is under way
-     * @param inactive what does not run
-     * @param each instance of a clone on a line of its own
-     * @param brief resources that stand alone, and those of groups, are only counted
-     */
+    /** Display options for resources. @param pending whether to show pending operations @param inactive whether to include inactive resources @param each whether to show each clone instance on its own line @param brief whether to only count standalone primitives and group members */
     record Shown(boolean pending, boolean inactive, boolean each, boolean brief, Scope scope) {
-        /** All that there is. */
+        /** Shows everything. */
         static final Shown ALL = new Shown(true, true, false, false, Scope.ALL);
     }
 
-    /** The lines of all resources. */
+    /** Returns the lines of all resources. */
     static String resources(Cluster cluster, Shown shown) {
         StatusText status = new StatusText(cluster, shown);
         if (shown.brief) {
@@ -59,7 +50,7 @@ final class StatusText {
         return status.text.toString();
     }
 
-    /** The lines of those that do not run entirely. */
+    /** Returns the lines of the resources that are not fully active. */
     static String inactiveResources(Cluster cluster, Shown shown) {
         StatusText status = new StatusText(cluster, shown);
         for (Resource resource : cluster.resources) {
@@ -75,29 +66,29 @@ final class StatusText {
         lines.forEach(line -> text.append(indent).append("* ").append(line).append('\n'));
     }
 
-    /** The list of nodes, each on a line of its own where more is told of them. */
+    /** Returns the node list. A node in a special state gets its own line. */
     static String nodes(Cluster cluster, Scope scope) {
         StatusText status = new StatusText(cluster, new Shown(true, true, false, false, scope));
         status.nodeList("  ");
         return status.text.toString();
     }
 
-    /** The role that a resource is being brought to, or null. */
+    /** Returns the pending state of a resource, such as "Starting", or null. */
     static @Nullable String pendingRole(Cluster cluster, Primitive primitive) {
         return new StatusText(cluster, Shown.ALL).pendingState(primitive.pendingTask);
     }
 
-    /** A node's state, as in {@code Node node1: online}. */
+    /** Returns a node's state, as in {@code Node node1: online}. */
     static String nodeState(Cluster cluster, Node node) {
         return new StatusText(cluster, Shown.ALL).nodeStatus(node);
     }
 
-    /** A resource, as it stands below its node. */
+    /** Returns a resource's line as shown below its node. */
     static String lineOn(Cluster cluster, Primitive primitive) {
         return new StatusText(cluster, Shown.ALL).line(primitive, false);
     }
 
-    /** The lists of nodes and of resources; what is under way is shown if that is wanted. */
+    /** Returns the node and resource lists, optionally with pending operations. */
     static String of(Cluster cluster, boolean showPending) {
         StatusText status =
                 new StatusText(cluster, new Shown(showPending, true, false, false, Scope.ALL));
@@ -123,16 +114,16 @@ final class StatusText {
         if (!resource.isActive(false)) {
             return !resource.orphan;
         }
-        // a clone of which nothing is known but an unmanaged instance on a lost node
+        // Hide a clone whose only trace is an unmanaged instance on a lost node.
         return !resource.runningOn.isEmpty();
     }
 
-    /** How many resources are disabled or blocked; empty where none is. */
+    /** Returns the maintenance banner and the counts of disabled and blocked resources; empty if neither applies. */
     static String counts(Cluster cluster) {
         return banner(cluster) + disabled(cluster);
     }
 
-    /** How many instances there are, are disabled, are blocked. */
+    /** Returns the numbers of all, disabled and blocked instances. */
     static int[] instances(Cluster cluster) {
         int[] counts = new int[3];
         for (Resource resource : cluster.resources) {
@@ -337,7 +328,7 @@ final class StatusText {
         }
     }
 
-    /** The role asked for; what is asked for the instances counts for the clone. */
+    /** Returns the clone's target role, falling back to that of its instances. */
     private static Role configuredRole(CloneSet clone) {
         String own = clone.meta("target-role");
         return Role.parse(own != null ? own : clone.instances.getFirst().meta("target-role"));
@@ -373,7 +364,7 @@ final class StatusText {
                 && !primitive.pendingTask.equals("probe");
     }
 
-    /** The node of an instance that needs no line of its own. */
+    /** Returns the node of an instance that needs no line of its own, or null. */
     private @Nullable Node simplePlace(CloneSet clone, Resource instance) {
         if (clone.unique || isPending(instance) || !instance.isActive(false)) {
             return null;
@@ -407,7 +398,7 @@ final class StatusText {
         byState.forEach((state, names) -> list(indent, state, names));
     }
 
-    /** Where nothing may run unless allowed, only nodes that were looked at are shown. */
+    /** Returns whether to list the node. An asymmetric cluster lists only nodes on which the clone was probed. */
     private boolean concerns(CloneSet clone, Node node) {
         boolean[] known = {cluster.settings.symmetric()};
         clone.eachPrimitive(primitive -> known[0] |= primitive.knownOn.contains(node));
@@ -506,7 +497,7 @@ final class StatusText {
         return flags;
     }
 
-    /** Why a probe could not say anything, in words; null where none failed in that way. */
+    /** Returns why a probe could not determine the state, or null if none failed in that way. */
     private @Nullable String failedProbe(Resource resource, @Nullable Node node) {
         for (Cluster.FailedOperation failure : cluster.failures) {
             boolean same =
@@ -529,7 +520,7 @@ final class StatusText {
         return null;
     }
 
-    /** The health of nodes, as their {@code #health...} attributes have it. */
+    /** Evaluates the {@code #health...} attributes of nodes. */
     static final class NodeHealth {
         private NodeHealth() {}
 
@@ -542,7 +533,7 @@ final class StatusText {
             };
         }
 
-        /** 1 where nothing ails it, or nobody wants to know; 0 for yellow, -1 for red. */
+        /** Returns -1 for red, 0 for yellow, and 1 for green or if there is no health strategy. */
         static int worst(Cluster cluster, Node node) {
             if (cluster.settings.healthStrategy().equals("none")) {
                 return 1;
@@ -556,7 +547,7 @@ final class StatusText {
             return worst;
         }
 
-        /** All of it together, from a base. */
+        /** Returns the sum of the base and all health scores. */
         static int sum(Cluster cluster, Node node, int base) {
             int sum = base;
             for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {

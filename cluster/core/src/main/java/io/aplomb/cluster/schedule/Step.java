@@ -6,26 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One step of the way, with all that is needed to make it.
- *
- * @param id its number in this decision
- * @param key as Pacemaker calls it: {@code vip_start_0}
- * @param task as agents know it; for pseudo steps the moment it marks
- * @param node where it is made, or whom it concerns; null for pseudo steps without a place
- * @param resource the name by which histories know the resource; empty where there is none
- * @param standard class of the agent; empty where there is none
- * @param provider of the agent, or null
- * @param type of the agent
- * @param intervalMs 0 for once
- * @param timeoutMs for one run
- * @param startDelayMs before the first run
- * @param parameters of the agent, and those that begin with {@code CRM_meta_}
- * @param expectedRc the exit code that is a success
- * @param digest of the parameters
- * @param priority steps of INFINITY are made even where another one failed
- * @param inputs the numbers of steps that come first
- */
+/** One action of a transition, with everything needed to execute it. Immutable. @param id its number within the decision @param key Pacemaker's action key, such as {@code vip_start_0} @param task the agent action, or the name of a pseudo-action @param node the node that executes it or that it targets; null for a pseudo-action without a node @param resource the resource's name in the operation history; empty if there is none @param standard the agent class; empty if there is none @param provider the agent provider, or null @param type the agent type @param intervalMs the recurrence interval; 0 for a one-time operation @param timeoutMs the timeout of one run @param startDelayMs the delay before the first run @param parameters the agent parameters, including the {@code CRM_meta_} ones @param expectedRc the exit code that means success @param digest the parameter digest @param priority steps with priority INFINITY run even after another step fails @param inputs the ids of the steps that must complete first */
 public record Step(
         int id,
         What what,
@@ -45,26 +26,26 @@ public record Step(
         int priority,
         List<Integer> inputs) {
 
-    /** The parameter that says how long the resource's stop may take, in milliseconds. */
+    /** The parameter that holds the resource's stop timeout, in milliseconds. */
     public static final String STOP_TIMEOUT = "CRM_meta_stop_timeout";
 
-    /** Who makes it. */
+    /** The kind of step. */
     public enum What {
-        /** Nobody: it marks a moment. */
+        /** A pseudo-action, which executes nothing. */
         MOMENT,
-        /** An agent on the node. */
+        /** A resource agent operation on the node. */
         OPERATION,
-        /** A fence device. */
+        /** Fencing of the node. */
         FENCE,
-        /** The node, when it is free of resources. */
+        /** Shutdown of the node, once it runs no resources. */
         SHUTDOWN,
-        /** The cluster forgets failures of the resource on the node. */
+        /** Clearing of the resource's failures on the node. */
         CLEAR_FAILURES,
-        /** The node forgets the resource. */
+        /** Deletion of the resource's history from the node. */
         FORGET
     }
 
-    /** Keeps unmodifiable copies. */
+    /** Makes unmodifiable copies of the collections. */
     public Step {
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
         inputs = List.copyOf(inputs);

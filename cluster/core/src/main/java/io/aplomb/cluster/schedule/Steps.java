@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a graph into steps that stand for themselves. */
+/** Converts a transition graph into self-contained steps. */
 final class Steps {
     private static final String META = "CRM_meta_";
 
@@ -58,7 +58,7 @@ final class Steps {
                 synapse.inputs().stream().map(input -> input.number).toList());
     }
 
-    /** Who starts something must know how long it may take to be rid of it. */
+    /** Adds the stop timeout, which the node needs if it has to stop the resource on its own. */
     private void addStopTimeout(Action action, Map<String, String> parameters) {
         if (!action.pseudo && action.node != null && action.resource instanceof Primitive of) {
             long timeoutMs = digests.timeout(of, action.node, Task.STOP, 0);
@@ -101,11 +101,7 @@ final class Steps {
         return digests.digest(primitive, action.node, digested, action.intervalMs);
     }
 
-    /**
-     * The instances of a clone that notifies are told who does what.
-     *
-     * <p>Source: Pacemaker Administration, "Clone notifications".
-     */
+    /** Adds the notification variables for an instance of a clone with notifications enabled. <p>Source: Pacemaker Administration, "Clone notifications". */
     private void addInstances(Action action, Map<String, String> parameters) {
         CloneSet clone = action.resource == null ? null : action.resource.cloneSet();
         if (clone == null || !clone.notify || action.pseudo) {

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What will happen, one line for each resource and node, as {@code crm_simulate} writes it. */
+/** Formats the transition summary, one line per resource and node, as {@code crm_simulate} does. */
 final class SummaryText {
     private final List<Change> changes = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
 
-    /** One change of one resource. */
+    /** One change to one resource. */
     record Change(String what, String resource, String details, String reason) {}
 
     private SummaryText() {}
@@ -39,7 +39,7 @@ final class SummaryText {
         return summary.text.toString();
     }
 
-    /** The changes of all resources. */
+    /** Returns the changes to all resources. */
     static List<Change> changes(Cluster cluster) {
         SummaryText summary = new SummaryText();
         summary.addAll(cluster);

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.schedule;
 
-/** The names of operations, as agents and histories use them. */
+/** Operation names, as used by agents and in the operation history. */
 final class Task {
     static final String START = "start";
     static final String STOP = "stop";
@@ -26,17 +26,17 @@ final class Task {
 
     private Task() {}
 
-    /** The name of one operation of one resource: {@code vip_monitor_10000}. */
+    /** Returns an operation key, such as {@code vip_monitor_10000}. */
     static String key(String resource, String task, long intervalMs) {
         return resource + '_' + task + '_' + intervalMs;
     }
 
-    /** The name of a notification of a clone. */
+    /** Returns the key of a clone notification. */
     static String notifyKey(String resource, String type, String task) {
         return resource + '_' + type + "_notify_" + task + "_0";
     }
 
-    /** What is said when all members or instances are through with a task. */
+    /** Returns the name of the pseudo-action that marks a task as complete for all members or instances. */
     static String completed(String task) {
         return switch (task) {
             case START -> STARTED;
@@ -47,7 +47,7 @@ final class Task {
         };
     }
 
-    /** The task whose completion this is, or itself. */
+    /** Returns the task that a completion name refers to, or the name itself. */
     static String uncompleted(String task) {
         return switch (task) {
             case STARTED -> START;

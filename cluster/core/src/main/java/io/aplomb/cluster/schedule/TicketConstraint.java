@@ -1,6 +1,6 @@
 package io.aplomb.cluster.schedule;
 
-/** A resource needs a ticket, and what happens where it is lost. */
+/** A resource's dependency on a ticket, with the policy for losing it. */
 record TicketConstraint(
         String id, Resource resource, Ticket ticket, Role role, LossPolicy lossPolicy) {
 
@@ -11,6 +11,6 @@ record TicketConstraint(
         FREEZE
     }
 
-    /** A leave to run, given to one of several sites. */
+    /** A permission to run resources, granted to one of several sites. */
     record Ticket(String id, boolean granted, boolean standby) {}
 }

@@ -5,7 +5,7 @@ import io.aplomb.cluster.rules.Scores;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads which resources need a ticket. */
+/** Reader for ticket constraints. */
 final class TicketReader {
     private final Cluster cluster;
     private final ConstraintReader names;

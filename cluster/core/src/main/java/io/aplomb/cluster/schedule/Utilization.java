@@ -5,11 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What resources need of nodes, and what nodes have left.
- *
- * <p>Source: Pacemaker Explained, "Utilization and Placement Strategy".
- */
+/** Accounting of resource utilization against node capacity. <p>Source: Pacemaker Explained, "Utilization and Placement Strategy". */
 final class Utilization {
     private Utilization() {}
 
@@ -17,7 +13,7 @@ final class Utilization {
         return !cluster.settings.placementStrategy().equals("default");
     }
 
-    /** Above 0 where one node has more room than the other in more kinds of capacity. */
+    /** Returns a positive value if the first node has more free capacity than the other in more attributes. */
     static int compareRoom(Node one, Node other) {
         Set<String> kinds = new HashSet<>(one.capacity.keySet());
         kinds.addAll(other.capacity.keySet());
@@ -55,7 +51,7 @@ final class Utilization {
                         node.capacity.computeIfPresent(kind, (_, left) -> left + sign * amount));
     }
 
-    /** Takes away the nodes with too little room for a resource and what has to be with it. */
+    /** Bans the nodes with too little capacity for the resource and the resources colocated with it. */
     static void banFullNodes(Cluster cluster, Primitive resource) {
         if (!counts(cluster)) {
             return;
@@ -84,7 +80,7 @@ final class Utilization {
         }
     }
 
-    /** Adds what is colocated with a resource without any choice. */
+    /** Collects the resources that are linked to this one by mandatory colocations. */
     private static void collect(Resource resource, Set<Resource> together) {
         if (!together.add(resource)) {
             return;

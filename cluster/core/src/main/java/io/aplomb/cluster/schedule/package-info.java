@@ -1,8 +1,4 @@
-/**
- * The scheduler: a picture of the cluster is read from its information base, every resource gets
- * its place, and the way there becomes a graph of ordered actions. What is read is immutable; the
- * picture is worked on by one thread within one call, and nothing of it outlives the answer.
- */
+/** The scheduler: reads the cluster state from a CIB, assigns every resource to a node, and builds a graph of ordered actions. The input is immutable; the working state is mutated by one thread during one call and lives only as long as the result. */
 @NullMarked
 package io.aplomb.cluster.schedule;
 

@@ -1,16 +1,9 @@
 package io.aplomb.cluster.simulate;
 
-/**
- * One thing that is pretended to have happened.
- *
- * @param what of which kind
- * @param subject the node, ticket, value or operation it is about
- */
+/** A simulated event to inject into a CIB. @param what the kind of event @param subject the node, ticket, value or operation it applies to */
 public record Change(What what, String subject) {
 
-    /**
-     * The kinds, in the order in which they are made, whatever the order they were asked for in.
-     */
+    /** The kinds of event, in the order in which they are applied regardless of the order requested. */
     public enum What {
         QUORUM("Setting quorum: %s"),
         WATCHDOG("Setting watchdog: %s"),
@@ -22,7 +15,7 @@ public record Change(What what, String subject) {
         TICKET_STANDBY("Making ticket %s standby"),
         TICKET_ACTIVATE("Activating ticket %s"),
 
-        /** A result of an operation, as {@link OperationResult} reads it. */
+        /** An operation result, in the form that {@link OperationResult} parses. */
         OPERATION("Injecting %s into the configuration");
 
         private final String words;
@@ -32,7 +25,7 @@ public record Change(What what, String subject) {
         }
     }
 
-    /** The line that says so. */
+    /** Returns the output line that announces the change. */
     String line() {
         return what.words.formatted(subject);
     }

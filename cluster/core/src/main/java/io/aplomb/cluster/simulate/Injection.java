@@ -11,12 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Changes a state as if something had happened: a node lost, a monitor failed, a ticket revoked.
- *
- * <p>What is changed, and the words for it, are those of {@code crm_simulate} of Pacemaker 2.1.5,
- * whose output was compared. Unlike there, a name that nothing has is refused.
- */
+/** Injects simulated events into a CIB: a lost node, a failed monitor, a revoked ticket. <p>The changes and their messages match {@code crm_simulate} of Pacemaker 2.1.5, whose output was compared. Unlike crm_simulate, it rejects unknown names. */
 public final class Injection {
     private final long nowS;
     private final List<String> lines = new ArrayList<>();
@@ -28,12 +23,7 @@ public final class Injection {
         this.nowS = nowS;
     }
 
-    /**
-     * A state after changes.
-     *
-     * @param lines what was done, in its order
-     * @param problems why it could not all be done; the state is of use only where there is none
-     */
+    /** The result of an injection. @param lines the messages for the applied changes, in order @param problems the errors; the CIB is usable only if there are none */
     public record Injected(Element cib, List<String> lines, List<String> problems) {
         public Injected {
             lines = List.copyOf(lines);
@@ -41,11 +31,7 @@ public final class Injection {
         }
     }
 
-    /**
-     * Makes changes to a state.
-     *
-     * @param nowS when failures are said to have happened, in seconds since 1970
-     */
+    /** Applies changes to a CIB. @param nowS the time recorded for failures, in seconds since the epoch */
     public static Injected apply(Element cib, List<Change> changes, long nowS) {
         Injection injection = new Injection(cib, nowS);
         changes.stream()
@@ -86,8 +72,7 @@ public final class Injection {
             problems.add(
                     "'"
                             + text
-                            + "' is no result of an operation;"
-                            + " write it as vip_monitor_10000@node1=7");
+                            + "' is not a valid operation result; write it as vip_monitor_10000@node1=7");
             return;
         }
         OperationResult result = parsed.get();
@@ -128,7 +113,7 @@ public final class Injection {
                         .orElse("");
     }
 
-    /** The names of a state's nodes: those configured, and those of which something is known. */
+    /** Returns the names of the nodes in the configuration or the status. */
     static Set<String> nodeNames(Element cib) {
         Set<String> names = new LinkedHashSet<>();
         for (Element node :
@@ -141,7 +126,7 @@ public final class Injection {
         return names;
     }
 
-    /** The primitives of a configuration by name, wherever they stand. */
+    /** Returns all primitives of a configuration by id, at any depth. */
     static Map<String, Element> primitives(Element cib) {
         Map<String, Element> found = new LinkedHashMap<>();
         collect(cib.childOrEmpty("configuration").childOrEmpty("resources"), found);
@@ -158,7 +143,7 @@ public final class Injection {
         }
     }
 
-    /** {@code web:1} is an instance of {@code web}. */
+    /** Strips the clone instance suffix: {@code web:1} becomes {@code web}. */
     static String withoutInstance(String resource) {
         int colon = resource.lastIndexOf(':');
         boolean numbered =
@@ -168,7 +153,7 @@ public final class Injection {
         return numbered ? resource.substring(0, colon) : resource;
     }
 
-    /** The element that names the agent: the primitive, or its template. */
+    /** Returns the element that names the agent: the primitive or its template. */
     private static Element agentOf(Element cib, Element primitive) {
         String template = primitive.attribute("template");
         if (template == null) {

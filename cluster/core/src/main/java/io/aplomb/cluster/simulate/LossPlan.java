@@ -13,23 +13,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * What becomes of a cluster when nodes are lost: each online node by itself, then each pair, as
- * {@code --node-fail} loses them, followed until the scheduler finds nothing more to do.
- *
- * <p>Quorum is counted as corosync's votequorum does with a vote for each node: more than half of
- * all nodes have to be left. Two nodes are taken for a cluster with {@code two_node: 1}, in which
- * one of them is enough.
- */
+/** Simulates the failure of each online node, then of each pair, as {@code --node-fail} does, and runs the scheduler until the cluster is stable. <p>Quorum is computed like corosync's votequorum with one vote per node: more than half of all nodes must remain. A two-node cluster is treated as having {@code two_node: 1}, so one node is enough. */
 public final class LossPlan {
-    /** A state that still changes after so many transitions changes for ever. */
+    /** A state that still changes after this many transitions is assumed never to stabilize. */
     private static final int MAX_TRANSITIONS = 8;
 
     private final Element cib;
     private final OffsetDateTime now;
     private final Picture before;
 
-    /** What it comes to without any loss: what stops even so is not the fault of one. */
+    /** The stable state without any loss. Resources that are stopped there are not attributed to a loss. */
     private final Picture settled;
 
     private LossPlan(Element cib, OffsetDateTime now) {
@@ -39,39 +32,24 @@ public final class LossPlan {
         this.settled = Picture.of(follow(cib), now);
     }
 
-    /** Whether the nodes that are lost can be made sure of. */
+    /** Whether the lost nodes are fenced. */
     public enum Fencing {
         /** They are fenced. */
         DONE,
-        /** The configuration does not want it. */
+        /** Fencing is disabled in the configuration. */
         SWITCHED_OFF,
-        /** There is no device. */
+        /** No fence device is configured. */
         NO_DEVICE,
-        /** A partition without quorum may not. */
+        /** A partition without quorum may not fence. */
         NO_QUORUM,
-        /** There is a device, yet the scheduler does not have it done. */
+        /** A device exists, but the scheduler does not request fencing. */
         NOT_DONE
     }
 
-    /**
-     * More on a node than there should be.
-     *
-     * @param kind the kind of capacity; empty where resources are counted
-     * @param used how much is needed, or how many resources are there
-     * @param limit the capacity, or an even share of the resources
-     */
+    /** An overloaded node. @param kind the utilization attribute; empty if resources are counted instead @param used the amount required, or the number of resources @param limit the capacity, or an even share of the resources */
     public record Overload(String node, String kind, int used, int limit) {}
 
-    /**
-     * One loss and what comes of it.
-     *
-     * @param lost the nodes
-     * @param quorumLost whether the rest has no quorum, though the whole had
-     * @param stopped what would run without the loss and does not run after it; {@code db
-     *     (promoted)} for a clone that has lost all promoted instances
-     * @param overloads what is too much
-     * @param twice what may run in two places
-     */
+    /** The outcome of one simulated loss. @param lost the lost nodes @param quorumLost whether the loss removed quorum @param stopped the resources that stop because of the loss; {@code db (promoted)} for a clone that lost all promoted instances @param overloads the overloaded nodes @param twice the resources that may run in two places */
     public record Loss(
             List<String> lost,
             boolean quorumLost,
@@ -86,18 +64,13 @@ public final class LossPlan {
             twice = List.copyOf(twice);
         }
 
-        /** Whether nothing is wrong with it. */
+        /** Returns whether the loss causes no problem. */
         public boolean isHarmless() {
             return !quorumLost && stopped.isEmpty() && overloads.isEmpty() && twice.isEmpty();
         }
     }
 
-    /**
-     * All losses.
-     *
-     * @param nodes those online, which are lost in turn
-     * @param byUtilization whether the state says what nodes can bear, or resources are counted
-     */
+    /** The outcomes of all simulated losses. @param nodes the online nodes, which are lost in turn @param byUtilization whether overload is judged by node capacity rather than by resource count */
     public record Plan(List<String> nodes, boolean byUtilization, List<Loss> losses) {
         public Plan {
             nodes = List.copyOf(nodes);
@@ -105,7 +78,7 @@ public final class LossPlan {
         }
     }
 
-    /** Loses every node and every pair of nodes of a state. */
+    /** Simulates the loss of every node and every pair of nodes. */
     public static Plan of(Element cib, OffsetDateTime now) {
         return new LossPlan(cib, now).plan();
     }
@@ -184,7 +157,7 @@ public final class LossPlan {
         };
     }
 
-    /** What is active on nodes that are not lost, by name: a resource, a clone, its promoted. */
+    /** Returns the names of the resources, and promoted roles, that are active on the remaining nodes. */
     private static Set<String> alive(Picture picture, List<String> lost) {
         Set<String> names = new TreeSet<>();
         for (Picture.Copy copy : picture.copies()) {
@@ -199,7 +172,7 @@ public final class LossPlan {
         return names;
     }
 
-    /** A member of a clone by its own name, so that a group's members are told apart. */
+    /** Returns the primitive's own name, which distinguishes the members of a cloned group. */
     private static String name(Picture.Copy copy) {
         return copy.resource();
     }
@@ -207,7 +180,7 @@ public final class LossPlan {
     private List<String> stopped(Picture after, List<String> lost) {
         Set<String> names = alive(settled, List.of());
         names.removeAll(alive(after, lost));
-        // a clone that is gone as a whole has no promoted instance either
+        // Do not also list the promoted role of a clone that stopped entirely.
         names.removeIf(
                 name ->
                         name.endsWith(" (promoted)")
@@ -239,7 +212,7 @@ public final class LossPlan {
         return overloads;
     }
 
-    /** Without capacities: nodes with more than twice an even share of the resources. */
+    /** Returns the nodes with more than twice an even share of the resources. Used if there are no capacities. */
     private static List<Overload> tooMany(Picture after) {
         Map<String, Integer> counts = new TreeMap<>();
         after.machines().stream()
@@ -256,10 +229,7 @@ public final class LossPlan {
                 .toList();
     }
 
-    /**
-     * What is active in two places afterwards; and what was on a node that is lost but not fenced,
-     * and is started elsewhere: the node may be alive, only cut off.
-     */
+    /** Returns the resources that are active in two places afterwards, or that restart elsewhere while their lost node is not fenced and may only be partitioned. */
     private List<String> twice(Picture after, List<String> lost, Fencing fencing) {
         Set<String> names = new TreeSet<>();
         for (Picture.Copy copy : after.copies()) {

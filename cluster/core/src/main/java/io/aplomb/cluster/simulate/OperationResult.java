@@ -4,21 +4,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * How an operation ended: {@code vip_monitor_10000@node1=7}.
- *
- * @param resource the resource; an instance of a clone has its number, as in {@code web:0}
- * @param task the operation's name
- * @param intervalMs 0 for an operation that does not recur
- * @param rc what the agent answered: an exit code of the Open Cluster Framework
- */
+/** An operation result to inject, written as {@code vip_monitor_10000@node1=7}. @param resource the resource; a clone instance includes its number, as in {@code web:0} @param task the operation name @param intervalMs 0 for a one-time operation @param rc the agent's OCF exit code */
 public record OperationResult(String resource, String task, long intervalMs, String node, int rc) {
 
-    /** Names of resources may hold underscores, and two names of operations do. */
+    /** Resource names may contain underscores, as do two operation names. */
     private static final Pattern FORM =
             Pattern.compile("(.+?)_(migrate_to|migrate_from|[^_@]+)_(\\d{1,12})@(.+)=(\\d{1,9})");
 
-    /** Reads one; empty where the text is not of that form. */
+    /** Parses a result; empty if the text is malformed. */
     public static Optional<OperationResult> parse(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
@@ -33,17 +26,17 @@ public record OperationResult(String resource, String task, long intervalMs, Str
                         Integer.parseInt(form.group(5))));
     }
 
-    /** The operation's name in a history: {@code vip_monitor_10000}. */
+    /** Returns the operation key: {@code vip_monitor_10000}. */
     String key() {
         return resource + '_' + operation();
     }
 
-    /** Its name without the resource's: {@code monitor_10000}. */
+    /** Returns the key without the resource: {@code monitor_10000}. */
     String operation() {
         return task + '_' + intervalMs;
     }
 
-    /** A probe that finds nothing has done its work. */
+    /** Returns whether the result is a failure. "Not running" from a one-time operation is not. */
     boolean countsAsFailure() {
         return rc != 0 && !(rc == NOT_RUNNING && intervalMs == 0);
     }

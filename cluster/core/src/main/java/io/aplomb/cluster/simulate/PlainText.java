@@ -3,10 +3,7 @@ package io.aplomb.cluster.simulate;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * The form in which Pacemaker prints where scores are shown and its fancy form was not asked for:
- * no titles, no bullets, nothing indented.
- */
+/** Converts output to the plain form that Pacemaker prints when scores are shown and the fancy form is not requested: no titles, bullets or indentation. */
 public final class PlainText {
     private static final Pattern TITLE =
             Pattern.compile(
@@ -28,7 +25,7 @@ public final class PlainText {
 
     private PlainText() {}
 
-    /** The plain form of a text in the fancy one. */
+    /** Converts text from the fancy form to the plain form. */
     public static String of(String fancy) {
         StringBuilder plain = new StringBuilder(fancy.length());
         fancy.lines().forEachOrdered(line -> add(line, plain));

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Single changes to a state, each as Pacemaker's daemons would have left it. */
+/** Individual edits to a CIB, each matching what Pacemaker's daemons would write. */
 final class StatusEdits {
     private static final String ORIGIN = "aplomb simulate";
 
@@ -38,13 +38,13 @@ final class StatusEdits {
                                                 element("node", "id", node, "uname", node))));
     }
 
-    /** Shut down in order: nothing of it is remembered. */
+    /** Marks a node as cleanly shut down and clears its status. */
     static Element nodeDown(Element cib, String node) {
         return changeNode(
                 cib, node, state -> NodeStates.down(state).with("crm-debug-origin", ORIGIN));
     }
 
-    /** Gone without a word: what ran there may run still. */
+    /** Marks a node as failed; its resources may still be running. */
     static Element nodeFailed(Element cib, String node) {
         return changeNode(
                 cib,
@@ -57,7 +57,7 @@ final class StatusEdits {
                                 .with("crm-debug-origin", ORIGIN));
     }
 
-    /** The id by which the status knows a node. */
+    /** Returns a node's id in the status section. */
     static String nodeId(Element cib, String node) {
         for (Element state : cib.childOrEmpty("status").children("node_state")) {
             if (node.equals(state.attribute("uname"))) {
@@ -77,7 +77,7 @@ final class StatusEdits {
         return NodeStates.changed(cib, nodeId(cib, node), node, change);
     }
 
-    /** A transient attribute; {@code value++} counts up, as the information base does. */
+    /** Sets a transient attribute. {@code value++} increments it, as in Pacemaker's CIB. */
     static Element transientAttribute(Element cib, String node, String name, String value) {
         return changeNode(
                 cib,
@@ -110,7 +110,7 @@ final class StatusEdits {
         try {
             return Integer.toString(Integer.parseInt(count) + 1);
         } catch (NumberFormatException _) {
-            // INFINITY stays what it is
+            // INFINITY is not incremented.
             return count;
         }
     }
@@ -130,7 +130,7 @@ final class StatusEdits {
                                                 state -> state.with(attribute, value))));
     }
 
-    /** A property of the cluster. */
+    /** Sets a cluster property. */
     static Element property(Element cib, String name, String value) {
         return cib.withChanged(
                 child -> child.is("configuration"),
@@ -156,11 +156,7 @@ final class StatusEdits {
                 pair -> pair.with("value", value));
     }
 
-    /**
-     * The result of an operation in a node's history.
-     *
-     * @param agent has the agent's class, provider and type
-     */
+    /** Records an operation result in a node's history. @param agent supplies the agent's class, provider and type */
     static Element history(Element cib, OperationResult result, Element agent, long nowS) {
         Element fresh = element("lrm_resource", "id", result.resource());
         for (String part : new String[] {"class", "provider", "type"}) {
@@ -192,13 +188,14 @@ final class StatusEdits {
             return withEntry(entry, operation(id, result, call, nowS));
         }
         Element failed = withEntry(entry, operation(name + "_last_failure_0", result, call, nowS));
-        // the last of those that do not recur is kept twice: as such, and as a failure
+        // A failed one-time operation is recorded twice: as the last operation and as the last
+        // failure.
         return result.intervalMs() > 0
                 ? failed
                 : withEntry(failed, operation(name + "_last_0", result, call, nowS));
     }
 
-    /** What the entry of this name has, and the new one has not, stays. */
+    /** Adds or updates an entry, keeping the old attributes that the new one lacks. */
     private static Element withEntry(Element entry, Element operation) {
         return entry.withChanged(
                 child -> child.id().equals(operation.id()),
@@ -235,7 +232,7 @@ final class StatusEdits {
         }
     }
 
-    /** An element with attributes in this order. */
+    /** Creates an element from alternating attribute names and values, keeping their order. */
     private static Element element(String name, String... attributes) {
         Map<String, String> inOrder = new LinkedHashMap<>();
         for (int i = 0; i < attributes.length; i += 2) {

@@ -9,7 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 
-/** One simulation from the first word to the last, as {@code crm_simulate} tells it. Pure. */
+/** Runs a complete simulation and formats it as {@code crm_simulate} does. Pure. */
 public final class WhatIf {
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'");
@@ -22,24 +22,20 @@ public final class WhatIf {
         this.question = question;
     }
 
-    /** How far a simulation goes. */
+    /** How far a simulation runs. */
     public enum Depth {
-        /** The status, after the changes asked for. */
+        /** Show the status after the requested changes. */
         STATUS,
-        /** And what would be done. */
+        /** Also compute the transition. */
         DECIDE,
-        /** And what would come of it. */
+        /** Also simulate the transition and show the resulting status. */
         SIMULATE
     }
 
-    /**
-     * When it is.
-     *
-     * @param said the words of whoever set it; null where the state's own date, or the clock, holds
-     */
+    /** The effective time of a simulation. @param said the time as the user wrote it; empty if it comes from the CIB or the clock */
     public record Time(OffsetDateTime now, Origin origin, Optional<String> said) {
 
-        /** Where a time comes from. */
+        /** The source of the time. */
         public enum Origin {
             CLOCK,
             STATE,
@@ -58,13 +54,7 @@ public final class WhatIf {
         }
     }
 
-    /**
-     * What is asked.
-     *
-     * @param failing actions that fail: {@code vip_stop_0@node1=1}
-     * @param scores whether scores are shown
-     * @param utilization whether capacities are shown
-     */
+    /** The parameters of a simulation. @param failing the actions that fail, such as {@code vip_stop_0@node1=1} @param scores whether to show scores @param utilization whether to show capacities */
     public record Question(
             Time time,
             Depth depth,
@@ -78,16 +68,7 @@ public final class WhatIf {
         }
     }
 
-    /**
-     * What it came to.
-     *
-     * @param text the sections, in Pacemaker's fancy form
-     * @param scores those of the lines of the text that are about scores and capacities
-     * @param input the state with the changes in it
-     * @param output the state at the end; that of the input where nothing was simulated
-     * @param decision empty where nothing was decided
-     * @param problems what cannot be, in words; where there is one, nothing else is of use
-     */
+    /** The result of a simulation. @param text the output, in Pacemaker's fancy form @param scores the output lines that show scores and capacities @param input the CIB with the changes injected @param output the final CIB; the same as the input if no transition was simulated @param decision empty if the scheduler did not run @param problems the errors; if there are any, the other components are meaningless */
     public record Answer(
             String text,
             List<String> scores,
@@ -101,7 +82,7 @@ public final class WhatIf {
         }
     }
 
-    /** Answers a question about a state. */
+    /** Runs a simulation on a CIB. */
     public static Answer ask(Element cib, Question question) {
         return new WhatIf(cib, question).answer();
     }
@@ -119,7 +100,7 @@ public final class WhatIf {
         Optional<Decision> decision =
                 decided ? Optional.of(Scheduler.decide(input, now)) : Optional.empty();
         StringBuilder text = new StringBuilder(date);
-        // a state that is not changed has been read already
+        // Without changes, the scheduler has already formatted this status.
         text.append(
                 changed || decision.isEmpty()
                         ? Scheduler.statusBefore(cib, now)

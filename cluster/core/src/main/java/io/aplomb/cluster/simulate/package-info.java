@@ -1,7 +1,4 @@
-/**
- * What would happen if: a state of a cluster is changed on paper, decided, gone through, and told.
- * Pure: no file, no clock.
- */
+/** What-if simulation: injects events into a CIB, runs the scheduler, simulates the transition and formats the result. Pure: no files, no clock. */
 @NullMarked
 package io.aplomb.cluster.simulate;
 

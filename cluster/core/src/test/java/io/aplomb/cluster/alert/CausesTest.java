@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What belongs to what. */
+/** Tests how events are grouped into incidents. */
 class CausesTest {
     private static final Ran VIP = new Ran("vip", false);
     private static final Ran WEB = new Ran("web", false);
@@ -51,7 +51,7 @@ class CausesTest {
     }
 
     static NodeChanged lost(String node, Ran... alone) {
-        return new NodeChanged(node, 3, false, false, "it is silent", Set.of(alone));
+        return new NodeChanged(node, 3, false, false, "it is not responding", Set.of(alone));
     }
 
     static NodeChanged there(String node) {
@@ -126,7 +126,7 @@ class CausesTest {
 
     @Test
     void node_thatLeavesInOrder_breaksNothing() {
-        NodeChanged left = new NodeChanged("n3", 3, false, true, "it left in order", Set.of());
+        NodeChanged left = new NodeChanged("n3", 3, false, true, "it shut down cleanly", Set.of());
 
         assertThat(happens(left).incident()).isZero();
         assertThat(bulletin.open()).isEmpty();

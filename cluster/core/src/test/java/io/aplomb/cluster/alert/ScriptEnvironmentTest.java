@@ -17,10 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/**
- * The environment of scripts, beside what a script of Pacemaker 2.1.5 found in its own: the same
- * cluster, the same events.
- */
+/** Compares the environment of alert scripts with the one that Pacemaker 2.1.5 passed for the same cluster and events. */
 class ScriptEnvironmentTest {
     private static final long AT_MS = 1_795_298_218_599L;
 

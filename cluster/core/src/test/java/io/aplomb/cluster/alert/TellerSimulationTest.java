@@ -15,10 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Storms over those who tell: leaders die while they tell, or are deposed and do not know; marks
- * get lost. Everything is told, in order, and twice only where a leader changed.
- */
+/** Randomized fault simulation of alert delivery: leaders die during deliveries or are deposed without knowing it, and offsets are lost. Every alert must be delivered in order, and duplicated only across a leader change. */
 class TellerSimulationTest {
     private static final int STORMS = 300;
     private static final int STEPS = 400;
@@ -48,13 +45,13 @@ class TellerSimulationTest {
                 }
             };
 
-    /** One node that may lead, with what it tells at the moment. */
+    /** A node that can become leader, with its deliveries in flight. */
     private static final class Node {
         private final Teller teller = new Teller();
         private final List<Delivery> underWay = new ArrayList<>();
     }
 
-    /** What a recipient was told: by which leadership, and what. */
+    /** An alert that a recipient received, and the leadership that sent it. */
     private record Told(int leadership, Message message) {}
 
     private static final class Storm {
@@ -76,12 +73,12 @@ class TellerSimulationTest {
                     case 0, 1, 2 -> happens();
                     case 3 -> change();
                     default -> {
-                        // time alone
+                        // Only time passes.
                     }
                 }
                 pass(random.nextBoolean());
             }
-            // in quiet weather all comes to its end
+            // Without further faults, all deliveries complete.
             for (int step = 0; step < STEPS && !bulletin.waiting().isEmpty(); step++) {
                 pass(true);
             }
@@ -103,7 +100,7 @@ class TellerSimulationTest {
             bulletin.waiting().stream().filter(news -> news.number() > before).forEach(all::add);
         }
 
-        /** The leader dies; what it was telling arrived, or did not. */
+        /** Kills the leader. Its in-flight deliveries may or may not have arrived. */
         private void change() {
             for (Delivery delivery : leader.underWay) {
                 if (random.nextBoolean()) {
@@ -151,7 +148,7 @@ class TellerSimulationTest {
             Storm storm = new Storm(seed);
             storm.run();
 
-            assertThat(storm.bulletin.waiting()).as("seed %d: untold", seed).isEmpty();
+            assertThat(storm.bulletin.waiting()).as("seed %d: undelivered", seed).isEmpty();
             twice += events(seed, storm);
             causes(seed, storm);
         }
@@ -180,7 +177,7 @@ class TellerSimulationTest {
             }
         }
         assertThat(by.keySet())
-                .as("seed %d: events that were told", seed)
+                .as("seed %d: events that were delivered", seed)
                 .containsAll(
                         storm.all.stream()
                                 .filter(TellerSimulationTest::isTold)

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Who is told what, and when. */
+/** Tests which alerts each recipient receives, and when. */
 class TellerTest {
     private static final Selection USUAL =
             new Selection(Set.of(Sort.NODE, Sort.FENCING, Sort.RESOURCE), Set.of());
@@ -220,7 +220,7 @@ class TellerTest {
 
         assertThat(next())
                 .extracting(Delivery::upTo)
-                .as("what the old one told last is told twice, nothing before it")
+                .as("only the old leader's last delivery is repeated")
                 .containsExactly(2L, 2L);
     }
 

@@ -11,7 +11,7 @@ import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Messages as people read them. */
+/** Tests the human-readable text of alert messages. */
 class WordingTest {
     private static final Wording ENGLISH = new Wording(Language.ENGLISH, ZoneId.of("UTC"));
     private static final Wording FRENCH = new Wording(Language.FRENCH, ZoneId.of("UTC"));
@@ -41,23 +41,23 @@ class WordingTest {
 
     @Test
     void alarm_inEnglish() {
-        assertThat(ENGLISH.subject(ALARM)).isEqualTo("ALARM: node n3 is lost (it is silent)");
+        assertThat(ENGLISH.subject(ALARM)).isEqualTo("ALARM: node n3 is lost (it is not responding)");
         assertThat(ENGLISH.text(ALARM, "shop", "n1"))
                 .isEqualTo(
                         """
                         2026-11-21
-                        21:56:58.599  node n3 is lost (it is silent)
+                        21:56:58.599  node n3 is lost (it is not responding)
 
-                        What ran there and nowhere else: db (promoted), vip
+                        Resources that ran only on this node: db (promoted), vip
 
-                        Incident 42. Cluster shop, told by n1.
+                        Incident 42. Cluster shop, reported by n1.
                         """);
     }
 
     @Test
     void restored_inEnglish() {
         assertThat(ENGLISH.subject(RESTORED))
-                .isEqualTo("restored: all that ran on n3 alone runs elsewhere, after 0.412 s");
+                .isEqualTo("restored: all resources that ran only on n3 are running elsewhere, after 0.412 s");
         assertThat(ENGLISH.text(RESTORED, "shop", "n1"))
                 .contains("21:56:58.999  vip: start on n1 done in 20 ms\n");
     }

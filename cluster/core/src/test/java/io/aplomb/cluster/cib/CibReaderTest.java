@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests CIB parsing and its diagnostics. */
 final class CibReaderTest {
 
     private final Diagnostics diagnostics = new Diagnostics();
@@ -117,7 +118,7 @@ final class CibReaderTest {
         String deep = "<a>".repeat(XmlTree.MAX_DEPTH) + "</a>".repeat(XmlTree.MAX_DEPTH);
 
         assertThat(read("<cib><configuration>" + deep + "</configuration></cib>")).isEmpty();
-        assertThat(diagnostics.render()).contains("more than 64 elements in each other");
+        assertThat(diagnostics.render()).contains("more than 64 nested elements");
     }
 
     @Test
@@ -130,7 +131,7 @@ final class CibReaderTest {
     @Test
     void read_noConfiguration_isAnError() {
         assertThat(read("<cib><status/></cib>")).isEmpty();
-        assertThat(diagnostics.render()).contains("there is no 'configuration' in it");
+        assertThat(diagnostics.render()).contains("the 'configuration' element is missing");
     }
 
     @Test
@@ -150,7 +151,7 @@ final class CibReaderTest {
         assertThat(diagnostics.render())
                 .isEqualTo(
                         """
-                        cib.xml:8:30: error: the id 'a' is taken: line 7
+                        cib.xml:8:30: error: the id 'a' is already used on line 7
                           <group id="b"><primitive id="a"/></group>
                                                        ^
                         """);
@@ -225,7 +226,7 @@ final class CibReaderTest {
                                         "<primitive id='a'/>",
                                         "<rsc_order id='x' first='a' then='x'/>")))
                 .isPresent();
-        assertThat(diagnostics.render()).contains("warning: 'x' is no resource, but a rsc_order");
+        assertThat(diagnostics.render()).contains("warning: 'x' is not a resource but a rsc_order");
     }
 
     @Test
@@ -274,7 +275,7 @@ final class CibReaderTest {
     void read_noScore_isAnError(String score) {
         assertThat(read(withResources("", "<rsc_order id='x' score='" + score + "'/>"))).isEmpty();
         assertThat(diagnostics.render())
-                .contains("error: '" + score + "' is no score", "a score is a whole number");
+                .contains("error: '" + score + "' is not a valid score", "a score is a whole number");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
+/** Tests CIB serialization. */
 final class CibWriterTest {
 
     private static final String VALUE_CHARACTERS = "ab &<>\"'\t\n\r;#é€\\/=";
@@ -85,7 +86,7 @@ final class CibWriterTest {
         return new Element(name, attributes, children, 0);
     }
 
-    /** The same without lines. */
+    /** Returns the tree without line numbers. */
     static Element bare(Element element) {
         return new Element(
                 element.name(),

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The states of the scheduler's corpus, which Pacemaker wrote. */
+/** Tests the reader and writer on the scheduler corpus, which Pacemaker wrote. */
 final class CorpusTest {
 
     private static List<Path> states() throws IOException {
@@ -52,7 +52,7 @@ final class CorpusTest {
             Element read = CibReader.readAsWritten(text, "x", new Diagnostics()).orElseThrow();
             same += CibWriter.write(read).equals(text) ? 1 : 0;
         }
-        // the others have comments, tabulators or blank lines of whoever wrote them by hand
+        // The others were edited by hand and contain comments, tabs or blank lines.
         assertThat(same).isGreaterThanOrEqualTo(246);
     }
 

@@ -6,7 +6,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.model.Element;
 import org.junit.jupiter.api.Test;
 
-/** The expectations were compared with what {@code cibadmin --upgrade} of 2.1.5 makes of them. */
+/** The expectations were compared with the output of {@code cibadmin --upgrade} of Pacemaker 2.1.5. */
 final class UpgradeTest {
 
     private static Element written(String version, String configuration) {
@@ -22,7 +22,7 @@ final class UpgradeTest {
         return cib;
     }
 
-    /** The lines of the configuration after the upgrade. */
+    /** Returns the lines of the upgraded configuration. */
     private static String upgraded(String version, String configuration) {
         Element cib = Upgrade.toCurrent(written(version, configuration));
         return CibWriter.write(cib.childOrEmpty("configuration"));

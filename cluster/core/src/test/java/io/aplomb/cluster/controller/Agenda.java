@@ -3,7 +3,7 @@ package io.aplomb.cluster.controller;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Virtual time: what is to happen when, in an order that depends on nothing else. */
+/** Event queue on a virtual clock, with a deterministic order. */
 final class Agenda {
     static final long MS = 1_000_000;
 
@@ -23,7 +23,7 @@ final class Agenda {
         entries.add(new Entry(nowNs + Math.max(0, delayNs), number++, what));
     }
 
-    /** Lets everything happen that happens until then. */
+    /** Runs all events that are due up to the given time. */
     void runUntil(long untilNs) {
         while (!entries.isEmpty() && entries.peek().atNs() <= untilNs) {
             Entry next = entries.remove();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What committed commands mean to alerts. */
+/** Tests the alert events derived from committed commands. */
 class AlertableTest {
     private static final AgentName DUMMY = new AgentName("ocf", "pacemaker", "Dummy");
 
@@ -227,10 +227,10 @@ class AlertableTest {
         up("n1", "i1");
         up("n2", "i2");
         apply(new Command.RequestShutdown("n1", 2400));
-        apply(new Command.NodeDown("n1", 1, true, "it left in order", 2500));
+        apply(new Command.NodeDown("n1", 1, true, "it shut down cleanly", 2500));
         assertThat(newest().isCause()).isFalse();
 
-        apply(new Command.NodeDown("n2", 1, true, "its lease was over", 2500));
+        apply(new Command.NodeDown("n2", 1, true, "its lease expired", 2500));
         assertThat(newest().isCause()).isTrue();
     }
 

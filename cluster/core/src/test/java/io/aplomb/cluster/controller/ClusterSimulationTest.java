@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The real control code of whole clusters, in storms on a virtual clock. */
+/** Runs the real controllers of whole clusters under random faults on a virtual clock. */
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterSimulationTest {
     private static final int RESOURCES = 4;
@@ -62,7 +62,7 @@ class ClusterSimulationTest {
         return cluster;
     }
 
-    /** Until it has rested for three seconds, for 40 seconds at most. */
+    /** Runs until the cluster has been stable for three seconds, or for at most 40 seconds. */
     private static void comeToRest(SimulatedCluster cluster) {
         int rested = 0;
         for (int waited = 0; waited < 80 && rested < 6; waited++) {
@@ -128,7 +128,7 @@ class ClusterSimulationTest {
             assertThat(cluster.places().get("vip1"))
                     .as("seed %d: before it is fenced", seed)
                     .containsExactly(victim);
-            // the device takes a second at most
+            // The device takes at most one second.
             cluster.run(1800);
             assertThat(cluster.places().get("vip1"))
                     .as("seed %d:%n%s", seed, cluster.tail())
@@ -224,10 +224,7 @@ class ClusterSimulationTest {
         return LongStream.range(0, 4);
     }
 
-    /**
-     * Leases get longer and shorter in the storm, also while their voters die and come again, and
-     * while some know of the new time and others do not.
-     */
+    /** Changes the lease time during the faults, including while voters die and restart, and while only some nodes know the new time. */
     @ParameterizedTest
     @MethodSource("changes")
     void cluster_whoseLeasesChangeInStorms_runsNothingTwice_andComesToRest(long block) {

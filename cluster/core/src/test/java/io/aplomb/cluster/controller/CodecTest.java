@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is read is what was written; damaged octets are refused, whatever they are. */
+/** Tests that the codecs round-trip, and that they reject corrupt input. */
 class CodecTest {
     private static final OperationOrder ORDER =
             new OperationOrder(

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** One node's controller where the log, or what is told of it, does not go the usual way. */
+/** Tests one node's controller with unusual sequences of log entries and inputs. */
 class ControllerTest {
     private static final long MINUTE_MS = 60_000;
     private static final OperationOrder START =
@@ -61,7 +61,7 @@ class ControllerTest {
         on(new Input.Applied(command, applied.reply(), state, 0));
     }
 
-    /** Time goes by, and nothing else happens. */
+    /** Advances time with no other input. */
     private void pass(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
             nowMs += 50;
@@ -150,7 +150,7 @@ class ControllerTest {
         on(new Input.NotCommitted(bar, "refused"));
         on(new Input.PeerUp("n3"));
         effects.clear();
-        // something to do, whose commands are given again
+        // Give the leader work whose commands are resubmitted.
         commit(new Command.RequestShutdown("n2", wallMs));
 
         pass(10_000);
@@ -159,7 +159,7 @@ class ControllerTest {
         assertThat(submitted(Command.BarSession.class)).isEmpty();
     }
 
-    /** Its log told late that it had gone on alone: it was there already, and its office taken. */
+    /** Log replay reveals late that the node had continued alone, when it has already joined and become leader. */
     @Test
     void node_thatWaitsForTheOthers_leavesInOrder() {
         joined();

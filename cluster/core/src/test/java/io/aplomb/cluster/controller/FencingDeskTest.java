@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Fencing without devices: by the end of a lease, and by watchdogs. */
+/** Tests fencing without devices: by lease expiry and by watchdog. */
 class FencingDeskTest {
     private static final long MS = 1_000_000;
     private final FencingDesk desk = new FencingDesk("a");
@@ -40,7 +40,7 @@ class FencingDeskTest {
                 List.of());
     }
 
-    /** Two nodes; {@code b} was there, with or without a watchdog, and is lost. */
+    /** Returns a two-node state in which {@code b}, with or without a watchdog, has been lost. */
     private static ClusterState lost(boolean watchdog, String... properties) {
         List<Member> members = new ArrayList<>();
         for (String name : List.of("a", "b", "c")) {
@@ -148,7 +148,7 @@ class FencingDeskTest {
                 .matches(record -> !record.succeeded())
                 .extracting(FencingRecord::detail)
                 .asString()
-                .contains("fed no watchdog");
+                .contains("not feeding a watchdog");
     }
 
     @Test

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes that went on alone, one after the other, and come again. */
+/** Tests two nodes that each continued alone, one after the other, and then reconnect. */
 class GenerationsTest {
     private static final long MS = 1_000_000;
 
     private final Controller node = new Controller("n1", "process", Map.of(), 0);
     private long nowMs = 1;
 
-    /** n1 is the only voter of a generation in which n2 has no voice. */
+    /** Returns a generation in which n1 is the only voter and n2 has no vote. */
     private static ClusterState alone(long generation) {
         return state(generation, Member.Kind.LISTENER);
     }
@@ -41,7 +41,7 @@ class GenerationsTest {
         return on(new Input.Tick());
     }
 
-    /** As from one that has heard nothing yet. */
+    /** Returns a generation message from a node that has acknowledged nothing yet. */
     private static Message.Generation told(long number, boolean alone) {
         return new Message.Generation(number, alone, 0, true);
     }

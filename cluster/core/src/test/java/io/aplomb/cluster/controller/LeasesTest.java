@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Leases and bars, beat by beat. */
+/** Tests lease grants and revocations, one heartbeat at a time. */
 class LeasesTest {
     private static final long MS = 1_000_000;
     private static final Set<String> VOTERS = Set.of("a", "b", "c");
@@ -19,7 +19,7 @@ class LeasesTest {
         return leases;
     }
 
-    /** One beat from one to the other, on the way for no time. */
+    /** Delivers one heartbeat with no latency. */
     private static void beat(Leases from, String fromName, Leases to, String toName, long nowNs) {
         to.received(fromName, from.beat(toName, nowNs), nowNs);
     }
@@ -156,7 +156,7 @@ class LeasesTest {
         b.update(VOTERS, true, ALL, 5000);
         beat(b, "b", a, "a", 1010 * MS);
 
-        // a does not know of the longer time yet, nor need it
+        // Node a does not know the longer lease time yet, and does not need to.
         assertThat(a.leaseUntilNs(1010 * MS)).isEqualTo(1310 * MS);
         assertThat(a.leaseUntilNs(4000 * MS)).isEqualTo(4300 * MS);
         b.update(VOTERS, true, Map.of("b", 1L, "c", 1L), 5000);

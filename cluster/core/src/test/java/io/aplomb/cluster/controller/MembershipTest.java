@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who belongs to the cluster, when several people change that at once. */
+/** Tests membership changes, including concurrent ones. */
 class MembershipTest {
     private static final Membership THREE = of("n1", "n2", "n3");
 
@@ -49,7 +49,7 @@ class MembershipTest {
         assertThat(change(two, of("n1", "n2"), THREE).state().departed()).isEmpty();
     }
 
-    /** It joined, or started again, after others had changed the members. */
+    /** Covers a node that joins or restarts after the membership has changed. */
     @Test
     void nodeThatGoesThroughTheLog_agrees_whateverMembersItKnewBefore() {
         Membership two = of("n1", "n2");

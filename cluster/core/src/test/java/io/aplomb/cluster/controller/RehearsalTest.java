@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A rehearsal is worth its time when it goes all the way. */
+/** Tests that the warm-up runs the whole failover path. */
 class RehearsalTest {
     @Test
     void rehearsal_takesOver_andLooksAfterWhatItTook() {

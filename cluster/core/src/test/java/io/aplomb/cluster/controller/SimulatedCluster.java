@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Machines, cables and a log, all from one seed; checks that nothing runs twice at any moment. */
+/** Deterministic simulation of machines, network links and a replicated log, driven by one seed. Checks continuously that no resource runs twice. */
 final class SimulatedCluster {
-    /** A clone's resource: may run on each node at once. */
+    /** A cloned resource, which may run on all nodes at once. */
     static final String EVERYWHERE = "everywhere";
 
     /** A fence device. */
@@ -45,7 +45,7 @@ final class SimulatedCluster {
     private void electNow() {
         store.tick();
         agenda.after(20 * Agenda.MS, this::electNow);
-        // what reached nobody while it was cut off reaches it later
+        // A node catches up on the entries it missed while partitioned.
         nodes.values().forEach(SimulatedNode::catchUpSoon);
     }
 
@@ -113,7 +113,7 @@ final class SimulatedCluster {
                 .forEach(other -> cut(node, other));
     }
 
-    /** Whether some messages get lost, as with links that come and go. */
+    /** Returns whether messages are randomly lost, as on flapping links. */
     boolean losesMessages() {
         return losesMessages;
     }
@@ -122,24 +122,21 @@ final class SimulatedCluster {
         losesMessages = some;
     }
 
-    /** Of the nodes that may run resources, how many run the clone. */
+    /** Returns whether the clone runs on every node that can host resources. */
     boolean runsEverywhere() {
         return store.state().membership().members().stream()
                 .filter(Member::runsResources)
                 .allMatch(member -> node(member.name()).active().contains(EVERYWHERE));
     }
 
-    /**
-     * Whether a start fails: now and then, once for each resource, as one that failed everywhere
-     * runs nowhere, and one that must run everywhere may fail nowhere.
-     */
+    /** Randomly fails a start, at most once per resource so that it can still run elsewhere. The clone never fails, because it must run on every node. */
     boolean startFails(String resource) {
         return random.nextInt(200) == 0
                 && !resource.equals(EVERYWHERE)
                 && failedStarts.add(resource);
     }
 
-    /** Whether fence devices fail now and then. */
+    /** Returns whether fence devices fail randomly. */
     boolean devicesFail() {
         return losesMessages;
     }
@@ -148,7 +145,7 @@ final class SimulatedCluster {
         cuts.clear();
     }
 
-    /** Somebody sets a property anew. */
+    /** Submits a configuration change that sets a property. */
     void changeSomething() {
         Element configuration =
                 withProperty(
@@ -164,7 +161,7 @@ final class SimulatedCluster {
                                                 configuration, null, "test", "a change", 0)));
     }
 
-    /** Nothing runs in two places. */
+    /** Asserts that no resource runs on two nodes. */
     void check() {
         Map<String, List<String>> places = places();
         places.forEach(
@@ -183,7 +180,7 @@ final class SimulatedCluster {
                 });
     }
 
-    /** Where everything runs that may run once only. */
+    /** Returns the nodes of each resource that may run only once. */
     Map<String, List<String>> places() {
         Map<String, List<String>> places = new TreeMap<>();
         for (SimulatedNode node : nodes.values()) {
@@ -209,12 +206,7 @@ final class SimulatedCluster {
                 .collect(Collectors.joining("\n"));
     }
 
-    /**
-     * A configuration with that many addresses, each with a monitor, and what may run on each node.
-     *
-     * @param device whether there is a fence device; what runs without a lease then goes on until
-     *     its node is fenced
-     */
+    /** Builds a configuration with the given number of monitored addresses, plus a clone. @param device whether to add a fence device; a node without a lease then keeps its resources running until it is fenced */
     static Element configuration(ClusterState state, int resources, boolean device) {
         List<Element> all = new ArrayList<>();
         for (int i = 1; i <= resources; i++) {

@@ -11,12 +11,9 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One machine with the real control code on it: its process may be killed, stopped and started, the
- * machine lose its power; what runs on it goes on without its process until the guard ends it.
- */
+/** A simulated machine that runs the real controller. Its process can be killed, suspended and started, and the machine can lose power. Resources outlive the process until the lease watchdog stops them. */
 final class SimulatedNode {
-    /** The longest that the guard takes to stop all. */
+    /** The maximum time that the lease watchdog takes to stop all resources. */
     private static final int GUARD_MS = 30;
 
     private final String name;
@@ -24,7 +21,7 @@ final class SimulatedNode {
     private final Agenda agenda;
     private final Random random;
 
-    /** What really runs here. */
+    /** The resources that actually run here. */
     private final TreeSet<String> active = new TreeSet<>();
 
     private final Map<String, OperationOrder> recurring = new LinkedHashMap<>();
@@ -44,7 +41,7 @@ final class SimulatedNode {
     private long calls;
     private boolean powered = true;
 
-    /** The longest that voices of this machine have ever counted; survives its processes. */
+    /** The longest grant that this machine has ever issued. Survives process restarts. */
     private int keptLeaseMs = LeaseSettings.DEFAULT.leaseMs();
 
     private boolean running;
@@ -67,7 +64,7 @@ final class SimulatedNode {
         return running && powered && !frozen;
     }
 
-    /** Counts its processes. */
+    /** Returns the number of times the process has started. */
     int life() {
         return life;
     }
@@ -88,7 +85,7 @@ final class SimulatedNode {
         return controller;
     }
 
-    /** How it is, for people. */
+    /** Returns the node's state, for failure messages. */
     String describe() {
         Leases own = leases;
         return "%s running %s frozen %s held %s applied %d lease %d peers %s active %s"
@@ -130,7 +127,7 @@ final class SimulatedNode {
         catchUpSoon();
     }
 
-    /** The process dies; the guard, which does not, stops what it ran. */
+    /** Kills the process. The lease watchdog survives and stops the resources. */
     void kill() {
         if (!running) {
             return;
@@ -152,12 +149,12 @@ final class SimulatedNode {
         }
     }
 
-    /** The process is asked to end in order. */
+    /** Requests a clean shutdown. */
     void leave() {
         on(new Input.LeaveRequested());
     }
 
-    /** The machine is dead at once. */
+    /** Cuts the power immediately. */
     void powerOff() {
         running = false;
         frozen = false;
@@ -184,7 +181,7 @@ final class SimulatedNode {
         }
     }
 
-    /** A resource here breaks by itself. */
+    /** Makes a local resource fail. */
     void breakResource(String resource) {
         active.remove(resource);
     }
@@ -256,7 +253,7 @@ final class SimulatedNode {
             case Effect.UpdateLeases update -> {
                 Leases mine = leases;
                 if (mine != null) {
-                    // on the disk first, as the real node has it
+                    // Persist it first, as the real node does.
                     keptLeaseMs = Math.max(keptLeaseMs, update.leaseMs());
                     mine.update(update.voters(), update.joined(), update.open(), update.leaseMs());
                 }
@@ -271,8 +268,8 @@ final class SimulatedNode {
                 }
             }
             case Effect.OnLapse lapse -> policy = lapse.policy();
-            case Effect.GoOnAlone _ -> throw new IllegalStateException("there are no pairs");
-            case Effect.BeginAnew _ -> throw new IllegalStateException("there is one generation");
+            case Effect.GoOnAlone _ -> throw new IllegalStateException("two-node clusters are not simulated");
+            case Effect.BeginAnew _ -> throw new IllegalStateException("only one generation is simulated");
             case Effect.Left _ -> {
                 running = false;
                 controller = null;
@@ -282,7 +279,7 @@ final class SimulatedNode {
         }
     }
 
-    /** The device switches a machine off, and for a reboot on again; or does not. */
+    /** Simulates a fence device, which powers the machine off, and on again for a reboot, or fails. */
     private void fence(Effect.Fence fence) {
         SimulatedNode target = cluster.node(fence.target());
         int mine = life;
@@ -324,7 +321,7 @@ final class SimulatedNode {
         }
         SimulatedNode other = cluster.node(to);
         if (other != this && cluster.losesMessages() && random.nextInt(10) == 0) {
-            // lost with its link
+            // Lost with its link.
             return;
         }
         agenda.after(
@@ -453,9 +450,7 @@ final class SimulatedNode {
         }
     }
 
-    /**
-     * Each ten milliseconds: what is silent, whether there is a lease, and time for the controller.
-     */
+    /** Runs every ten milliseconds: detects silent peers, checks the lease and ticks the controller. */
     private void tick(int mine) {
         if (life != mine || !running || !powered) {
             return;
@@ -474,7 +469,7 @@ final class SimulatedNode {
         agenda.after(10 * Agenda.MS, () -> tick(mine));
     }
 
-    /** Who leads is looked for, as not all that is told arrives. */
+    /** Polls for the leader, because notifications can be lost. */
     private void lookForLeader() {
         SimulatedStore store = cluster.store();
         String leader = store.leader();
@@ -490,7 +485,7 @@ final class SimulatedNode {
         }
     }
 
-    /** The guard knows the deadline even when the process is stopped. */
+    /** Simulates the lease watchdog, which enforces the deadline even while the process is suspended. */
     private void guard() {
         Leases own = leases;
         if (own == null) {
@@ -534,7 +529,7 @@ final class SimulatedNode {
                 });
     }
 
-    /** Applies what is committed and reaches this node. */
+    /** Applies the committed entries, if the leader can reach this node. */
     void catchUp() {
         SimulatedStore store = cluster.store();
         if (!isRunning()) {

@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A replicated log with the contract of the real one, over the links of a {@link SimulatedCluster}:
- * what is committed stays, in one order; who has no majority commits nothing; a leader that is
- * deposed may believe for a while that it leads; whether a command was committed may stay unknown.
- */
+/** A replicated log with the same contract as the real one, over the links of a {@link SimulatedCluster}. Committed entries are durable and totally ordered; a minority commits nothing; a deposed leader may briefly believe that it still leads; and the outcome of a submission may remain unknown. */
 final class SimulatedStore {
     private final SimulatedCluster cluster;
     private final Agenda agenda;
@@ -54,16 +50,16 @@ final class SimulatedStore {
         return term;
     }
 
-    /** Whether the process that was elected still runs: its successor leads by another term. */
+    /** Returns whether the elected process is still running. After a restart, it needs a new term. */
     boolean isLed() {
         return leader != null && cluster.node(leader).life() == leaderLife;
     }
 
-    /** Elections, each few milliseconds. */
+    /** Checks whether an election is needed. Called every few milliseconds. */
     void tick() {
         if (leader != null && (!hasMajority(leader) || cluster.node(leader).life() != leaderLife)) {
             leader = null;
-            // it does not know yet; who can be told is told
+            // The leader does not know yet; notify the nodes that can be reached.
             cluster.nodes().forEach(node -> toldLater(node, null, term));
         }
         if (leader == null && !electing) {
@@ -138,7 +134,7 @@ final class SimulatedStore {
         return cluster.node(of).isRunning() && reached >= members.quorum();
     }
 
-    /** A command of a node: goes to the leader, and from there into the log. */
+    /** Forwards a node's command to the leader, which commits it. */
     void submit(SimulatedNode from, Command command) {
         agenda.after(
                 (1 + random.nextInt(4)) * Agenda.MS,
@@ -156,14 +152,14 @@ final class SimulatedStore {
                     }
                     commit(command);
                     if (random.nextInt(50) == 0) {
-                        // the answer is lost on the way
+                        // The reply is lost.
                         from.later(100, new Input.NotCommitted(command, "not known"));
                     }
                 });
     }
 
     private void commit(Command command) {
-        // what is in the log went through octets
+        // Log entries go through the codec.
         Command read = CommandCodec.decode(CommandCodec.encode(command));
         StateMachine.Applied result = StateMachine.apply(state, read);
         state = result.state();
@@ -172,7 +168,7 @@ final class SimulatedStore {
         cluster.nodes().forEach(SimulatedNode::catchUpSoon);
     }
 
-    /** Whether the log reaches a node. */
+    /** Returns whether the leader can reach a node. */
     boolean reaches(SimulatedNode node) {
         String from = leader;
         return from != null

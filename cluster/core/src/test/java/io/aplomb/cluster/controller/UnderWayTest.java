@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What people see of operations that are not done yet. */
+/** Tests how pending operations are displayed. */
 class UnderWayTest {
     private static final AgentName DUMMY = new AgentName("ocf", "pacemaker", "Dummy");
 

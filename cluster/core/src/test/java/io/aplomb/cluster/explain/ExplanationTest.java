@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people are told, compared with files to read; APLOMB_GOLDEN_RECORD=true writes them. */
+/** Compares explanations with golden files, which APLOMB_GOLDEN_RECORD=true rewrites. */
 class ExplanationTest {
     private static final Path FOLDER = Path.of("src/test/resources/io/aplomb/cluster/explain");
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-03-01T12:00:00Z");

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the configuration of a cluster says of fencing. */
+/** Tests reading the fencing configuration from a CIB. */
 class FenceConfigurationTest {
     private static final RuleInput NOW =
             RuleInput.at(OffsetDateTime.parse("2026-11-21T12:00:00+00:00"));

@@ -12,10 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * Orders, carried out by devices of the test on a clock of the test. What happens is told in lines
- * {@code MS DEVICE ACTION TARGET}.
- */
+/** Runs fencing requests against fake devices on a virtual clock. Events are logged as lines of the form {@code MS DEVICE ACTION TARGET}. */
 class FenceCoreTest {
     private static final long TIMEOUT_MS = 60_000;
     private static final String PLAIN = "pcmk_host_list=n1,n2,n3";
@@ -24,7 +21,7 @@ class FenceCoreTest {
     private final List<String> told = new ArrayList<>();
     private final Map<String, FenceMetadata> agents = new HashMap<>();
 
-    /** By device and action: exit status, and milliseconds it takes. */
+    /** The exit status and the duration in milliseconds, by device and action. */
     private final Map<String, List<Integer>> answers = new HashMap<>();
 
     private final Map<String, Long> durations = new HashMap<>();
@@ -33,7 +30,7 @@ class FenceCoreTest {
     private long nowMs;
     private long order;
 
-    /** Something of the world that is to happen. */
+    /** A scheduled simulation event. */
     private record Due(long atMs, long order, FenceInput input) implements Comparable<Due> {
         @Override
         public int compareTo(Due other) {
@@ -60,7 +57,7 @@ class FenceCoreTest {
     void deviceThatDoesNotListTheNode_isNotTried() {
         configure(List.of(), device("a", PLAIN));
         fence("n4", "off");
-        assertThat(run()).containsExactly("0 n4 not fenced: a: it does not list it");
+        assertThat(run()).containsExactly("0 n4 not fenced: a: the node is not in its host list");
     }
 
     @Test
@@ -105,7 +102,7 @@ class FenceCoreTest {
         fence("n1", "off");
         assertThat(run())
                 .containsExactly(
-                        "0 a off n1", "3000 n1 not fenced: a: off: not done in time (why)");
+                        "0 a off n1", "3000 n1 not fenced: a: off: timed out (why)");
     }
 
     @Test
@@ -167,7 +164,7 @@ class FenceCoreTest {
         assertThat(run())
                 .containsExactly(
                         "0 a off n2",
-                        "0 n4 not fenced: a: it does not list it",
+                        "0 n4 not fenced: a: the node is not in its host list",
                         "0 n2 fenced by a");
         told.clear();
         nowMs = 61_000;
@@ -194,7 +191,7 @@ class FenceCoreTest {
         assertThat(run())
                 .containsExactly(
                         "0 a status n1",
-                        "0 n1 not fenced: a: it does not know its state: exit status 1 (why)");
+                        "0 n1 not fenced: a: it cannot report the node's status: exit status 1 (why)");
     }
 
     @Test
@@ -306,7 +303,7 @@ class FenceCoreTest {
         configure(List.of(), device("a", PLAIN));
         fence("n1", "on");
         assertThat(run())
-                .containsExactly("0 n1 not fenced: a: it switches on only the machine it runs on");
+                .containsExactly("0 n1 not fenced: a: it can run 'on' only on the target node");
     }
 
     @Test
@@ -405,7 +402,7 @@ class FenceCoreTest {
         input(new FenceInput.Asked("id", device, TIMEOUT_MS));
     }
 
-    /** Until nothing is left to happen. */
+    /** Runs until no event is left. */
     private List<String> run() {
         long timerMs = timerMs();
         while (!due.isEmpty() || timerMs < Long.MAX_VALUE) {

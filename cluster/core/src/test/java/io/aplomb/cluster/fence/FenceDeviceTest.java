@@ -11,9 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * What a device's parameters mean; the arguments as pacemaker-fenced 2.1.5 was seen to pass them.
- */
+/** Tests the interpretation of device parameters. The expected arguments are those that pacemaker-fenced 2.1.5 was observed to pass. */
 class FenceDeviceTest {
     private static final Map<String, FenceMetadata.Action> ACTIONS =
             Map.of(
@@ -27,7 +25,7 @@ class FenceDeviceTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                // agent's parameters | device's | action | target | what the agent reads
+                // agent parameters | device parameters | action | target | expected agent input
                 "plug port | login=root pcmk_host_list=node1 pcmk_foo=x | off | node1"
                         + " | action=off login=root nodename=node1 port=node1",
                 "plug | pcmk_host_list=node1 | reboot | node1"
@@ -118,7 +116,7 @@ class FenceDeviceTest {
 
     @ParameterizedTest
     @CsvSource({
-        // parameters, action, target, chance, ms
+        // parameters, action, target, random value, expected delay in ms
         "'', off, a, 0.5, 0",
         "pcmk_delay_base=5, off, a, 0.5, 5000",
         "pcmk_delay_base=5s, reboot, a, 0.5, 5000",

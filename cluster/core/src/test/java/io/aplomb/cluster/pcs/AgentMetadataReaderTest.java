@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
+/** Tests the parsing of agent metadata. */
 final class AgentMetadataReaderTest {
 
     private static final String OLDER =

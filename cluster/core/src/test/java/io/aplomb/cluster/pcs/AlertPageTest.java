@@ -14,7 +14,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/alerts.md: what it shows can be typed, and no option is left out. */
+/** Checks that the commands in docs/alerts.md are accepted and that it documents every option. */
 final class AlertPageTest {
     private static final Path PAGE = ProjectFolder.root().resolve("docs/alerts.md");
     private static final String PROGRAM = "aplomb ";

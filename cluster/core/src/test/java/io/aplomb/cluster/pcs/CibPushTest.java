@@ -9,7 +9,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The manual page pcs(8), {@code cluster cib-push}. */
+/** Tests {@code cluster cib-push} against the manual page pcs(8). */
 final class CibPushTest {
 
     private static Element cib(int epoch, String resources, String constraints) {

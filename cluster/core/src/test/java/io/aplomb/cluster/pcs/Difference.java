@@ -3,12 +3,12 @@ package io.aplomb.cluster.pcs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines that are there no more, and lines that are new. */
+/** Line-based diff of two texts. */
 final class Difference {
 
     private Difference() {}
 
-    /** With {@code - } or {@code + } in front, by a longest common subsequence. */
+    /** Returns the removed and added lines, prefixed with {@code - } and {@code + }, using a longest common subsequence. */
     static List<String> of(List<String> before, List<String> after) {
         int start = 0;
         while (start < Math.min(before.size(), after.size())

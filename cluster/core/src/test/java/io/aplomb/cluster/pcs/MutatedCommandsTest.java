@@ -12,11 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/**
- * Command lines that nearly make sense: those of the transcripts with words left out, doubled,
- * exchanged, cut and mixed. None may fail otherwise than with a refusal, and no change may make a
- * base that cannot be read.
- */
+/** Runs mutated transcript commands, with arguments dropped, duplicated, replaced, truncated and shuffled. A command may fail only with an error result, and must never produce an unreadable CIB. */
 final class MutatedCommandsTest {
 
     private static final int RUNS = 4000;

@@ -9,18 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * What a command line gave, in the form in which transcripts keep it.
- *
- * @param code the exit code
- * @param output lines of the standard output
- * @param errors lines of the standard error
- * @param order what the cluster is asked to do, empty for nothing
- * @param after the base afterwards
- */
+/** The result of a command line, in the form that transcripts store. @param code the exit code @param output the lines of standard output @param errors the lines of standard error @param order the request to the cluster; empty for none @param after the resulting CIB */
 record Outcome(int code, List<String> output, List<String> errors, String order, Element after) {
 
-    /** What this program gives. */
+    /** Converts Aplomb's result. */
     static Outcome of(PcsAnswer answer, Element before) {
         return switch (answer) {
             case PcsAnswer.Changed changed ->
@@ -82,11 +74,7 @@ record Outcome(int code, List<String> output, List<String> errors, String order,
         }
     }
 
-    /**
-     * The block of a transcript behind the command.
-     *
-     * @param asPcs without what pcs does not say
-     */
+    /** Returns the transcript lines that follow the command. @param asPcs whether to omit the messages that only Aplomb prints */
     List<String> block(Element before, boolean asPcs) {
         List<String> block = new ArrayList<>();
         if (code != 0) {
@@ -101,7 +89,7 @@ record Outcome(int code, List<String> output, List<String> errors, String order,
         return block;
     }
 
-    /** The syntax of a command is worded differently. */
+    /** Collapses the usage text, whose wording differs from pcs's. */
     private static List<String> withoutUsage(List<String> lines, boolean asPcs) {
         List<String> kept = new ArrayList<>();
         for (String line : lines) {
@@ -123,7 +111,7 @@ record Outcome(int code, List<String> output, List<String> errors, String order,
         return CibWriter.write(canonical(cib.childOrEmpty("configuration"))).lines().toList();
     }
 
-    /** Attributes in one order: it has no meaning, and libraries differ in it. */
+    /** Sorts the attributes, because their order is insignificant and differs between libraries. */
     private static Element canonical(Element element) {
         Map<String, String> attributes = new LinkedHashMap<>();
         if (!element.id().isEmpty()) {

@@ -9,6 +9,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the pcs entry point: errors, help and output formats. */
 final class PcsTest {
 
     private static final String CIB =

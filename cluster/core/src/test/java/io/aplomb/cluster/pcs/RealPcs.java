@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The program of the machine, on a base in a file. */
+/** Runs the locally installed pcs on a CIB file. */
 final class RealPcs {
 
     static final String VERSION = "0.11.5";
@@ -23,7 +23,7 @@ final class RealPcs {
         this.directory = directory;
     }
 
-    /** Why it cannot be asked; empty where it can. */
+    /** Returns why the installed pcs cannot be used, or the empty string if it can. */
     static String absence(Path directory) {
         try {
             Path out = directory.resolve("version");
@@ -31,12 +31,12 @@ final class RealPcs {
                     new ProcessBuilder("pcs", "--version").redirectOutput(out.toFile()).start();
             if (!process.waitFor(TIME_OUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                return "pcs does not answer";
+                return "pcs does not respond";
             }
             String version = Files.readString(out).strip();
             return version.equals(VERSION) ? "" : "pcs is " + version + ", not " + VERSION;
         } catch (IOException e) {
-            return "no pcs here: " + e.getMessage();
+            return "pcs is not installed: " + e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "interrupted";
@@ -58,11 +58,11 @@ final class RealPcs {
         process.getOutputStream().close();
         if (!process.waitFor(TIME_OUT_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new IOException("pcs does not end: " + words);
+            throw new IOException("pcs timed out: " + words);
         }
         Element after =
                 CibReader.readAsWritten(Files.readString(file), "after", new Diagnostics())
-                        .orElseThrow(() -> new IOException("pcs wrote a bad base: " + words));
+                        .orElseThrow(() -> new IOException("pcs wrote an invalid CIB: " + words));
         return new Outcome(
                 process.exitValue(), Files.readAllLines(out), Files.readAllLines(err), "", after);
     }

@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Agents whose metadata are in files named {@code ocf.heartbeat.Dummy.xml}: names, defaults and
- * actions as the agents of Debian 12 give them, without their descriptions.
- */
+/** Agent catalog backed by files such as {@code ocf.heartbeat.Dummy.xml}, which hold the names, defaults and actions of Debian 12's agents without their descriptions. */
 final class RecordedAgents implements AgentCatalog {
 
     private final Map<String, AgentMetadata> agents = new TreeMap<>();

@@ -12,37 +12,32 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A file of command lines and of what pcs 0.11.5 does with them.
+ * A file of command lines and the results that pcs 0.11.5 gives for them.
  *
  * <pre>
  * # a comment
- * &#64; NAME           begins anew with the base cib/NAME.xml
- * $ resource ...     as pcs -f FILE resource ...
- * $~ resource ...    deliberately not as pcs, which is not asked
- * $! resource ...    as on a living cluster; pcs is not asked
- * = 1                the exit code, where it is not 0
- * ? Order ...        what the cluster is asked to do
+ * &#64; NAME           starts a section with the CIB cib/NAME.xml
+ * $ resource ...     same result as pcs -f FILE resource ...
+ * $~ resource ...    deliberately different from pcs, which is not run
+ * $! resource ...    as on a live cluster; pcs is not run
+ * = 1                the exit code, if it is not 0
+ * ? Request ...      the request to the cluster
  * &gt; text             standard output
  * ! text             standard error
- * - line, + line     of the configuration, attributes in one order
+ * - line, + line     changes to the configuration, with sorted attributes
  * </pre>
  *
- * @param sections each begins with its {@code @} line
+ * @param sections each starts with its {@code @} line
  */
 record Transcript(Path file, List<Section> sections) {
 
-    /** Commands in a row on one base. */
+    /** A sequence of commands on one CIB. */
     record Section(List<String> heading, String base, List<Step> steps) {}
 
-    /**
-     * One command.
-     *
-     * @param comments lines above it
-     * @param block lines behind it
-     */
+    /** One command. @param comments the lines before it @param block the lines after it */
     record Step(List<String> comments, String mark, String line, List<String> block) {
 
-        /** Whether pcs is to give the same. */
+        /** Returns whether pcs must give the same result. */
         boolean isCompared() {
             return mark.equals("$");
         }
@@ -51,7 +46,7 @@ record Transcript(Path file, List<Section> sections) {
             return mark.equals("$!");
         }
 
-        /** The words of the line, with quotes as a shell takes them. */
+        /** Splits the line into arguments, handling quotes as a shell does. */
         List<String> words() {
             List<String> words = new ArrayList<>();
             StringBuilder word = null;
@@ -83,7 +78,7 @@ record Transcript(Path file, List<Section> sections) {
         return Path.of("src/test/resources/io/aplomb/cluster/pcs");
     }
 
-    /** All there are, by name. */
+    /** Returns all transcripts, sorted by name. */
     static List<Transcript> all() {
         try (Stream<Path> files = Files.list(directory().resolve("transcripts"))) {
             return files.sorted().map(Transcript::read).toList();
@@ -92,7 +87,7 @@ record Transcript(Path file, List<Section> sections) {
         }
     }
 
-    /** The base of this name. */
+    /** Loads the CIB with the given name. */
     static Element base(String name) {
         Path file = directory().resolve("cib").resolve(name + ".xml");
         try {
@@ -132,7 +127,7 @@ record Transcript(Path file, List<Section> sections) {
         return new Transcript(file, sections);
     }
 
-    /** The text of the file. */
+    /** Returns the text of the file. */
     String text() {
         StringBuilder text = new StringBuilder();
         for (Section section : sections) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the precedence rules for merging name-value sets. */
 final class NameValuesTest {
 
     private static final RuleInput INPUT =

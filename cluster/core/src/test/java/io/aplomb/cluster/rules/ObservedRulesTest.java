@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Random rules hold exactly where they held in Pacemaker 2.1.5. */
+/** Checks that random rules evaluate exactly as they did in Pacemaker 2.1.5. */
 final class ObservedRulesTest {
 
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2019-09-23T17:00:00Z");

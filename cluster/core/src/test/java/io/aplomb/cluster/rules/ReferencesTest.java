@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.model.Element;
 import org.junit.jupiter.api.Test;
 
+/** Tests the resolution of {@code id-ref} references. */
 final class ReferencesTest {
 
     private static Element resolved(String xml) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests rule evaluation. */
 final class RulesTest {
 
     private static final RuleInput AT_NOON =
@@ -50,7 +51,7 @@ final class RulesTest {
 
     @Test
     void holds_versionsWithLetters_areEqualAsFarAsTheNumbersGo() {
-        // Pacemaker 2.1.5 never ends here
+        // Pacemaker 2.1.5 loops forever on this input.
         assertThat(AttributeExpressions.compareVersions("1.a", "1.b")).isZero();
     }
 
@@ -134,7 +135,7 @@ final class RulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        // a year later is the same day of the year: 2024-03-01 is the 61st, as is 2025-03-02
+        // Adding a year keeps the day of the year: 2024-03-01 is day 61, as is 2025-03-02.
         "2023-03-01, 1, 0, 2024-02-29T12:00:00Z, false",
         "2023-03-01, 1, 0, 2024-02-29T00:00:00Z, true",
         "2024-01-31, 0, 1, 2024-02-29T00:00:00Z, true",

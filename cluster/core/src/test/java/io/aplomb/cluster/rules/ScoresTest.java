@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests score parsing, formatting and arithmetic. */
 final class ScoresTest {
 
     @ParameterizedTest

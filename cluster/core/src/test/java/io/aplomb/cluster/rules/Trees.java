@@ -11,7 +11,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Elements for tests, written as XML; the module under test knows no texts. */
+/** Builds test elements from XML, because the module under test has no XML parser. */
 final class Trees {
 
     private Trees() {}
@@ -28,7 +28,7 @@ final class Trees {
         }
     }
 
-    /** The elements of a text that has several. */
+    /** Parses a text with several top-level elements. */
     static List<Element> all(String xml) {
         return of("<all>" + xml + "</all>").children();
     }

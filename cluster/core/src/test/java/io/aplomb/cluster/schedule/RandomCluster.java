@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** A random cluster information base; the same for the same seed. */
+/** Generator of random CIBs, deterministic for a seed. */
 final class RandomCluster {
 
-    /** When all of them are looked at. */
+    /** The time at which all generated clusters are evaluated. */
     static final OffsetDateTime NOW = OffsetDateTime.parse("2026-03-01T12:00:00Z");
 
     private static final String KEY = "1:0:%d:aaaaaaaa-bbbb-cccc-dddd-eeeeeeeeeeee";
@@ -24,7 +24,7 @@ final class RandomCluster {
     private final boolean calm;
     private final RandomConfiguration configuration;
 
-    /** By node: the entries of the history. */
+    /** The history entries, by node. */
     private final Map<Integer, StringBuilder> histories = new LinkedHashMap<>();
 
     private final Map<Integer, StringBuilder> attributes = new LinkedHashMap<>();
@@ -36,12 +36,12 @@ final class RandomCluster {
         this.configuration = new RandomConfiguration(random, calm);
     }
 
-    /** A cluster in which things have gone wrong. */
+    /** Returns a cluster with failures. */
     static String troubled(long seed) {
         return new RandomCluster(seed, false).xml();
     }
 
-    /** A cluster that has all it needs. */
+    /** Returns a healthy cluster. */
     static String calm(long seed) {
         return new RandomCluster(seed, true).xml();
     }
@@ -104,7 +104,7 @@ final class RandomCluster {
         };
     }
 
-    /** Where a resource runs, has run, or was looked for. */
+    /** Generates the history of a resource: where it runs, ran or was probed. */
     private void makeHistory(Made made) {
         int count = configuration.nodes().size();
         boolean single = made.sort() == Sort.PRIMITIVE || made.sort() == Sort.GROUP;

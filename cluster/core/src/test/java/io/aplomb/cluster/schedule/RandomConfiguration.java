@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** The configuration section of a random cluster: nodes, resources, constraints. */
+/** Generator of the configuration section of a random cluster: nodes, resources and constraints. */
 final class RandomConfiguration {
 
-    /** What there is of a resource, as far as the history is made up from it. */
+    /** The facts about a resource that are needed to generate its history. */
     record Made(String id, Sort sort, List<String> members, int instances) {}
 
     enum Sort {
@@ -18,7 +18,7 @@ final class RandomConfiguration {
         PROMOTABLE
     }
 
-    /** How a machine fares. */
+    /** The state of a node. */
     enum Health {
         ONLINE,
         OFFLINE,
@@ -39,7 +39,7 @@ final class RandomConfiguration {
     private int constraints;
     private boolean fencing;
 
-    /** Calm clusters have no lost machines, no failures and nobody's hand in them. */
+    /** Generates a configuration. A healthy cluster has no lost nodes, failures or manual overrides. */
     RandomConfiguration(Random random, boolean calm) {
         this.random = random;
         this.calm = calm;
@@ -236,7 +236,7 @@ final class RandomConfiguration {
         resources.add(new Made(id, sort, members, max));
     }
 
-    /** Dependencies go from later resources to earlier ones, so that they make no circles. */
+    /** Adds a constraint. Dependencies point only to earlier resources, which avoids cycles. */
     private void constraint() {
         String id = "x" + constraints++;
         int dice = random.nextInt(100);

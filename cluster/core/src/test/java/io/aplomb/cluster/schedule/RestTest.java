@@ -13,25 +13,20 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/**
- * Decisions lead to a state in which nothing is left to do.
- *
- * <p>There are exceptions. Where states of a kind were given to Pacemaker 2.1.5 it mostly did the
- * same, step by step. What they may be is said here; docs/scheduler.md has the reasons.
- */
+/** Tests that repeated scheduling converges to a stable state. <p>There are exceptions, and Pacemaker 2.1.5 mostly behaved identically, step by step, when given such states. The allowed exceptions are listed here; docs/scheduler.md gives the reasons. */
 class RestTest {
     private static final int CLUSTERS = 1000;
 
-    /** Decisions after which there has to be rest. */
+    /** The number of scheduler runs after which the cluster must be stable. */
     private static final int ROUNDS = 3;
 
-    /** Calm clusters whose graph has a circle, as crm_simulate's has. */
+    /** Healthy clusters whose graph has a cycle, as it does in crm_simulate. */
     private static final Set<Long> CIRCLES = Set.of(640L);
 
-    /** How many clusters full of faults may have a graph that is not gone to its end. */
+    /** The number of clusters with failures whose transition may remain incomplete. */
     private static final int STUCK_LIMIT = CLUSTERS / 40;
 
-    /** A state after so many decisions, the last of which is not empty unless there is rest. */
+    /** The state after several scheduler runs. The last decision is empty only if the state is stable. */
     private record End(Element cib, @Nullable Decision last, String steps, boolean complete) {}
 
     private static End follow(String xml) {
@@ -97,12 +92,7 @@ class RestTest {
         }
     }
 
-    /**
-     * A step that a state of rest would not have. Excused are: instances of clones that change
-     * places for ever, and whatever waits for them; the forgetting of failures, which a simulation
-     * does not do, so that monitors that failed are cancelled or sent again and again; pseudo
-     * actions around what is blocked.
-     */
+    /** Returns a step that a stable state should not have. Tolerated are clone instances that swap nodes forever and the steps that wait for them; failure clearing, which the simulation does not perform, so that failed monitors are cancelled or rescheduled repeatedly; and pseudo-actions around blocked actions. */
     private static @Nullable String unexcused(Decision decision) {
         boolean clonesMove = false;
         boolean hasFailures = !decision.cluster().failures.isEmpty();

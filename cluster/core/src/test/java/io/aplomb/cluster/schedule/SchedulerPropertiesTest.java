@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What holds for every cluster, tried on thousands of random ones. */
+/** Checks scheduler invariants on thousands of random clusters. */
 class SchedulerPropertiesTest {
     private static final int CLUSTERS = 1000;
 
-    /** A cluster, what is decided for it, and what comes of that. */
+    /** A cluster, the decision for it, and the simulated outcome. */
     private record Trial(
             Cluster before, Decision decision, Way way, Decision.Outcome outcome, Cluster after) {
 
@@ -27,7 +27,7 @@ class SchedulerPropertiesTest {
         }
     }
 
-    /** Looks for a fault in one trial; null where there is none. */
+    /** Checks one trial and returns the violation, or null if there is none. */
     private interface Property {
         @Nullable String fault(Trial trial);
     }
@@ -43,7 +43,7 @@ class SchedulerPropertiesTest {
                     "locations", SchedulerPropertiesTest::forbiddenStart,
                     "nodes", SchedulerPropertiesTest::impossible);
 
-    /** By property: the first cluster for which it does not hold. */
+    /** The first counterexample for each property. */
     private static final Map<String, String> FAULTS = new HashMap<>();
 
     @BeforeAll
@@ -224,7 +224,7 @@ class SchedulerPropertiesTest {
                 !way.steps(first, Task.MIGRATE_TO).isEmpty()
                         || !way.steps(then, Task.MIGRATE_TO).isEmpty();
         if (migrates) {
-            return null; // a stop then only ends what has moved already
+            return null; // The stop then only cleans up after a completed migration.
         }
         for (Action later : way.steps(then, task)) {
             for (Action earlier : way.steps(first, task)) {

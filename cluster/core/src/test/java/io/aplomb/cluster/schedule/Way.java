@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A decision's graph with the question which step waits for which, over any number of steps. */
+/** A transition graph with queries for transitive dependencies between its steps. */
 final class Way {
     private final Map<Action, List<Action>> inputs = new IdentityHashMap<>();
     private final Map<Action, Set<Action>> known = new HashMap<>();
@@ -27,7 +27,7 @@ final class Way {
         return steps;
     }
 
-    /** The steps that do this with a resource, on whatever node. */
+    /** Returns the steps that perform a task on a resource, on any node. */
     List<Action> steps(Resource resource, String task) {
         return steps.stream()
                 .filter(step -> step.resource == resource && step.is(task) && step.intervalMs == 0)

@@ -6,6 +6,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the injection of simulated events into a CIB. */
 class InjectionTest {
     private static final Element STATE =
             States.state(2, "", States.dummy("vip") + States.dummy("web_a"), "vip@n1");

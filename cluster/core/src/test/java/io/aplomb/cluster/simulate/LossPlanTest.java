@@ -6,6 +6,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the simulation of single and double node losses. */
 class LossPlanTest {
 
     private static LossPlan.Loss loss(Element state, String... nodes) {
@@ -94,7 +95,7 @@ class LossPlanTest {
         return part(text.append("</constraints>").toString(), "constraints");
     }
 
-    /** A section of a configuration. */
+    /** Parses a configuration section. */
     private static Element part(String text, String name) {
         return States.read(
                         "<cib validate-with='none'><configuration>"

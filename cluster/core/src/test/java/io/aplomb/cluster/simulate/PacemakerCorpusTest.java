@@ -19,13 +19,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What Pacemaker 2.1.5 decided for 270 states, and what is decided here. */
+/** Compares the scheduler's decisions with those of Pacemaker 2.1.5 for 270 states. */
 class PacemakerCorpusTest {
 
-    /**
-     * States decided otherwise, or told otherwise. docs/scheduler.md has the reasons; the list may
-     * only become shorter.
-     */
+    /** States whose decision or output differs. docs/scheduler.md gives the reasons; this list may only shrink. */
     private static final Set<String> KNOWN_DIFFERENCES = Set.of("promoted-with-blocked");
 
     @Test

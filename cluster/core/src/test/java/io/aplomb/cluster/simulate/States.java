@@ -8,20 +8,13 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.StringJoiner;
 
-/** Small states to try things on: nodes n1, n2, ..., a fence device, and resources. */
+/** Builders for small test CIBs with nodes n1, n2, ..., a fence device and resources. */
 final class States {
     static final OffsetDateTime NOW = Instant.ofEpochSecond(1_700_000_000).atOffset(ZoneOffset.UTC);
 
     private States() {}
 
-    /**
-     * A state.
-     *
-     * @param nodes how many there are, all online
-     * @param properties nvpairs of the cluster's properties
-     * @param resources XML
-     * @param running {@code resource@node} for each that runs
-     */
+    /** Builds a CIB. @param nodes the number of nodes, all online @param properties the cluster properties, as nvpair XML @param resources the resources, as XML @param running {@code resource@node} for each running resource */
     static Element state(int nodes, String properties, String resources, String... running) {
         StringJoiner members = new StringJoiner("");
         StringJoiner status = new StringJoiner("");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The texts were compared with crm_simulate 2.1.5 on the same states. */
+/** The expected texts were compared with crm_simulate 2.1.5 on the same states. */
 class WhatIfTest {
     private static final WhatIf.Time TIME =
             new WhatIf.Time(States.NOW, WhatIf.Time.Origin.STATE, Optional.empty());

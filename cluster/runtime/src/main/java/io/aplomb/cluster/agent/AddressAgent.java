@@ -12,14 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code aplomb:IPaddr2}: an address on an interface, with the parameters of {@code
- * ocf:heartbeat:IPaddr2} and without a program: by netlink, in about a millisecond. What of those
- * it does not do it refuses.
- */
+/** Built-in agent {@code aplomb:IPaddr2}, which manages an IP address on an interface. It takes the parameters of {@code ocf:heartbeat:IPaddr2} and rejects those that it does not support. It uses netlink instead of running a program, so an operation takes about a millisecond. */
 final class AddressAgent implements Agent {
 
-    /** Marks an address as the cluster's (IFA_PROTO; the kernel gives the number no meaning). */
+    /** IFA_PROTO value that marks an address as owned by the cluster. The kernel assigns it no meaning. */
     static final int PROTOCOL = 0xbb;
 
     private final NeighbourNews news;
@@ -64,7 +60,7 @@ final class AddressAgent implements Agent {
             if (there.address().ip().equals(wanted.ip()) && there.linkIndex() != link.index()) {
                 return AgentAnswer.of(
                         Ocf.GENERIC_ERROR,
-                        wanted.ip() + " is on " + name(links, there.linkIndex()) + " already");
+                        wanted.ip() + " is already on " + name(links, there.linkIndex()));
             }
         }
         if (all.stream().noneMatch(there -> isOn(there, wanted, link))) {
@@ -95,7 +91,7 @@ final class AddressAgent implements Agent {
                 .orElse("interface " + index);
     }
 
-    /** What has no address was never started: a stop of it has succeeded. */
+    /** Removes the address. A resource without a valid address was never started, so its stop succeeds. */
     private AgentAnswer stop(Network network, @Nullable IpAddress ip) throws SystemCallException {
         if (ip == null) {
             return AgentAnswer.of(Ocf.SUCCESS);

@@ -13,15 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the parameters of {@code IPaddr2} say. Pure.
- *
- * @param nic the interface; empty for the one whose network has the address
- * @param netmask -1 for that of the network
- * @param broadcast {@code +}, {@code -}, an address, or empty for the agent's choice
- * @param label behind the interface's name and a colon; empty for none
- * @param announcements how often neighbours are told, 0 for not at all
- */
+/** Parsed parameters of {@code IPaddr2}. Immutable. @param nic the interface, or empty to use the one whose network contains the address @param netmask the prefix length, or -1 to use that of the network @param broadcast {@code +}, {@code -}, an address, or empty to let the agent choose @param label the label suffix that follows the interface name and a colon, or empty for none @param announcements the number of announcements to send to neighbours; 0 for none */
 record AddressParameters(
         IpAddress ip,
         String nic,
@@ -37,13 +29,13 @@ record AddressParameters(
     private static final int NAME_CHARACTERS = 15;
     private static final Set<String> TRUE = Set.of("yes", "true", "1", "on", "ja", "y");
 
-    /** What it cannot do, with the value that is no wish for it. */
+    /** Unsupported boolean parameters, which are rejected if set to true. */
     private static final List<String> SWITCHES_NOT_DONE =
             List.of("lvs_support", "lvs_ipv6_addrlabel", "unique_clone_address");
 
     private static final List<String> VALUES_NOT_DONE = List.of("mac", "network_namespace");
 
-    /** The configuration is wrong, or asks for what this agent does not do. */
+    /** Thrown when the configuration is invalid or requires an unsupported feature. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -57,11 +49,11 @@ record AddressParameters(
         IpAddress ip = IpAddress.parse(text);
         if (ip == null) {
             throw new Refused(
-                    text.isEmpty() ? "parameter ip is missing" : text + " is no IP address");
+                    text.isEmpty() ? "parameter ip is missing" : text + " is not an IP address");
         }
         refuseWhatIsNotDone(call);
         String nic = call.parameter("nic", "");
-        int alias = nic.indexOf(':'); // eth0:1, as interfaces were named once
+        int alias = nic.indexOf(':'); // legacy alias syntax, such as eth0:1
         return new AddressParameters(
                 ip,
                 alias < 0 ? nic : nic.substring(0, alias),
@@ -78,12 +70,12 @@ record AddressParameters(
     private static void refuseWhatIsNotDone(AgentCall call) throws Refused {
         for (String name : SWITCHES_NOT_DONE) {
             if (isTrue(call, name)) {
-                throw new Refused("aplomb:IPaddr2 has no " + name + "; ocf:heartbeat:IPaddr2 has");
+                throw new Refused("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
             }
         }
         for (String name : VALUES_NOT_DONE) {
             if (call.parameter(name).isPresent()) {
-                throw new Refused("aplomb:IPaddr2 has no " + name + "; ocf:heartbeat:IPaddr2 has");
+                throw new Refused("aplomb:IPaddr2 does not support " + name + "; use ocf:heartbeat:IPaddr2");
             }
         }
     }
@@ -97,7 +89,7 @@ record AddressParameters(
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException none) {
-            throw new Refused(name + ": " + text + " is no number");
+            throw new Refused(name + ": " + text + " is not a number");
         }
     }
 
@@ -114,7 +106,7 @@ record AddressParameters(
         IpAddress dotted = text.indexOf('.') >= 0 ? IpAddress.parse(text) : null;
         int bits = dotted != null ? ones(dotted) : (int) number(call, "cidr_netmask", -1);
         if (bits < 0 || bits > ip.widthBits()) {
-            throw new Refused("cidr_netmask: " + text + " is no netmask of " + ip);
+            throw new Refused("cidr_netmask: " + text + " is not a valid netmask for " + ip);
         }
         return bits;
     }
@@ -124,7 +116,7 @@ record AddressParameters(
         return mask.lowBits() == (bits == 0 ? 0 : -1 << (Integer.SIZE - bits)) ? bits : -1;
     }
 
-    /** The interface it belongs on. */
+    /** Returns the interface to which the address should be assigned. */
     Link link(List<Link> links, List<InterfaceAddress> addresses) throws Refused {
         if (!nic.isEmpty()) {
             return links.stream()
@@ -134,15 +126,15 @@ record AddressParameters(
         }
         InterfaceAddress near = network(addresses);
         if (near == null) {
-            throw new Refused("no interface has a network with " + ip + "; say nic=");
+            throw new Refused("no interface is on a network that contains " + ip + "; specify nic=");
         }
         return links.stream()
                 .filter(link -> link.index() == near.linkIndex())
                 .findFirst()
-                .orElseThrow(() -> new Refused("interface " + near.linkIndex() + " is gone"));
+                .orElseThrow(() -> new Refused("interface " + near.linkIndex() + " no longer exists"));
     }
 
-    /** The smallest network of another address that it is in. */
+    /** Returns the other address with the most specific network that contains this address, or null. */
     private @Nullable InterfaceAddress network(List<InterfaceAddress> addresses) {
         return addresses.stream()
                 .filter(other -> other.address().ip().v6() == ip.v6())
@@ -158,7 +150,7 @@ record AddressParameters(
                 .contains(ip);
     }
 
-    /** Its prefix length: as said, else that of its network there, else it is alone. */
+    /** Returns the configured prefix length, else that of the matching network on the interface, else that of a single host. */
     int prefixBits(Link link, List<InterfaceAddress> addresses) {
         if (netmask >= 0) {
             return netmask;
@@ -171,7 +163,7 @@ record AddressParameters(
         return near == null ? ip.widthBits() : near.address().prefixBits();
     }
 
-    /** How it is set. */
+    /** Returns the options with which to add the address. */
     AddressOptions options(HostAddress address, Link link) {
         Set<AddressOptions.Flag> flags = EnumSet.noneOf(AddressOptions.Flag.class);
         if (!prefixRoute) {

@@ -3,27 +3,19 @@ package io.aplomb.cluster.agent;
 import java.util.Optional;
 import java.util.Set;
 
-/** Knows how to run one kind of resource. Safe for many threads. */
+/** Resource agent: implements the operations for one kind of resource. Implementations are thread-safe. */
 interface Agent {
 
-    /**
-     * Does an operation and waits for its end, on a thread that may wait.
-     *
-     * @param interruption by which the caller ends it
-     * @throws InterruptedException when it was ended
-     */
+    /** Runs an operation and blocks until it finishes. @param interruption the handle through which the caller can abort the operation @throws InterruptedException if the operation was aborted */
     AgentAnswer perform(AgentCall call, Interruption interruption) throws InterruptedException;
 
-    /**
-     * How the guard is rid of the resource of a call; empty when there is nothing that must not be
-     * twice.
-     */
+    /** Returns how the watchdog can stop the resource, or empty if it has nothing that must not be active on two nodes at once. */
     Optional<Relief> relief(AgentCall call);
 
-    /** The processes whose end means that the resource of a call has failed, once it runs. */
+    /** Returns the IDs of the processes whose exit means that the running resource has failed. */
     Set<Integer> mainProcesses(AgentCall call);
 
-    /** Whether a start may leave processes, which are looked for then. */
+    /** Returns whether a start may leave processes running, in which case the executor searches for them. */
     default boolean leavesProcesses() {
         return true;
     }

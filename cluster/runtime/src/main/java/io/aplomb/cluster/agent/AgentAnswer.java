@@ -2,44 +2,32 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.OperationResult.Status;
 
-/**
- * What an agent said.
- *
- * @param rc the exit code in the sense of {@link Ocf}
- * @param status whether it is an answer at all
- * @param exitReason why, for people; empty when the agent said nothing
- * @param output what it printed
- */
+/** Immutable result of an agent operation. @param rc the exit code, as defined by {@link Ocf} @param status whether the operation ran to completion @param exitReason a human-readable reason, or empty if the agent gave none @param output the agent's output */
 public record AgentAnswer(int rc, Status status, String exitReason, Output output) {
 
-    /**
-     * What a run printed, as far as it was kept.
-     *
-     * @param text standard output
-     * @param error standard error
-     */
+    /** Captured output of an agent run, possibly truncated. @param text standard output @param error standard error */
     public record Output(String text, String error) {
 
-        /** It printed nothing. */
+        /** Empty output. */
         public static final Output NONE = new Output("", "");
     }
 
-    /** An answer. */
+    /** Returns the result of a completed operation. */
     public static AgentAnswer of(int rc) {
         return new AgentAnswer(rc, Status.DONE, "", Output.NONE);
     }
 
-    /** An answer that needs a reason. */
+    /** Returns the result of a completed operation, with an exit reason. */
     public static AgentAnswer of(int rc, String exitReason) {
         return new AgentAnswer(rc, Status.DONE, exitReason, Output.NONE);
     }
 
-    /** There is no such agent here. */
+    /** Returns the result for an agent that is not installed on this node. */
     public static AgentAnswer notInstalled(String reason) {
         return new AgentAnswer(Ocf.NOT_INSTALLED, Status.NOT_INSTALLED, reason, Output.NONE);
     }
 
-    /** No answer: it could not be asked, or was killed. */
+    /** Returns the result for an agent that could not be run or was killed. */
     public static AgentAnswer failed(String reason) {
         return new AgentAnswer(Ocf.GENERIC_ERROR, Status.ERROR, reason, Output.NONE);
     }

@@ -8,14 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * One question to an agent.
- *
- * @param resource the name by which histories know it
- * @param operation start, stop, monitor, ...
- * @param timeoutMs after which the caller ends it; for agents that plan their time
- * @param parameters of the agent, and those that begin with {@code CRM_meta_}
- */
+/** Immutable description of one agent invocation. @param resource the resource name as used in operation histories @param operation the action, such as start, stop or monitor @param timeoutMs the time after which the caller aborts the operation; agents may use it to budget their steps @param parameters the agent's parameters, including the {@code CRM_meta_} ones */
 public record AgentCall(
         String resource,
         AgentName agent,
@@ -23,7 +16,7 @@ public record AgentCall(
         long timeoutMs,
         Map<String, String> parameters) {
 
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the parameters. */
     public AgentCall {
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     }
@@ -37,23 +30,23 @@ public record AgentCall(
                 order.parameters());
     }
 
-    /** Another question about the same resource. */
+    /** Returns a call of another operation on the same resource. */
     AgentCall with(String other) {
         return new AgentCall(resource, agent, other, timeoutMs, parameters);
     }
 
-    /** With the time limit of the resource's stop instead of this operation's. */
+    /** Returns this call with the timeout of the resource's stop operation. */
     AgentCall withStopTimeout() {
         long limitMs = parameter(Step.STOP_TIMEOUT).map(Long::parseLong).orElse(timeoutMs);
         return new AgentCall(resource, agent, operation, limitMs, parameters);
     }
 
-    /** A parameter; one that is empty counts as not given, as agents in sh see it. */
+    /** Returns a parameter. An empty value counts as unset, as it does for shell agents. */
     Optional<String> parameter(String name) {
         return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty());
     }
 
-    /** A parameter, or what it is where nobody gave it. */
+    /** Returns a parameter, or {@code defaultValue} if it is unset. */
     String parameter(String name, String otherwise) {
         return parameter(name).orElse(otherwise);
     }

@@ -17,18 +17,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Which agents this machine has, and what each says of itself, in the XML of OCF. Safe for many
- * threads; calls may run programs. What a program said is kept until its file changes.
- */
+/** Catalog of the agents installed on this machine and their OCF metadata XML. Metadata obtained from a program is cached until the program file changes. <p>Thread-safe. Calls may run external programs. */
 public final class AgentLibrary {
 
-    /** An agent that takes longer to describe itself is stuck. */
+    /** Timeout for a metadata query. An agent that takes longer is assumed to hang. */
     private static final long LIMIT_MS = 30_000;
 
     private static final int METADATA_BYTES = 1 << 20;
 
-    /** Programs of fence-agents that are no agents, as pcs has it. */
+    /** Programs of the fence-agents package that are not agents. The list matches that of pcs. */
     private static final Set<String> NO_FENCE_AGENTS =
             Set.of(
                     "fence_ack_manual",
@@ -49,15 +46,10 @@ public final class AgentLibrary {
     private final AgentPlaces places;
     private final Map<Path, Kept> kept = new ConcurrentHashMap<>();
 
-    /** What a file said when it was of that time. */
+    /** Cached metadata, valid while the file has this modification time and size. */
     private record Kept(FileTime modified, long bytes, Metadata said) {}
 
-    /**
-     * What asking an agent gave.
-     *
-     * @param xml empty where there is none
-     * @param reason why there is none, for people, without a full stop
-     */
+    /** Result of a metadata query. @param xml the metadata, or empty if it is unavailable @param reason a human-readable reason why it is unavailable, without a trailing period */
     public record Metadata(Optional<String> xml, String reason) {
 
         static Metadata of(String xml) {
@@ -73,7 +65,7 @@ public final class AgentLibrary {
         this.places = places;
     }
 
-    /** The full names of all agents, in order. */
+    /** Returns the full names of all agents, grouped by class and sorted within each class. */
     public List<String> names() {
         List<String> names = new ArrayList<>();
         for (String provider : providers()) {
@@ -94,7 +86,7 @@ public final class AgentLibrary {
         return names;
     }
 
-    /** The providers of agents of class {@code ocf}. */
+    /** Returns the providers of class {@code ocf}, sorted. */
     public List<String> providers() {
         List<String> providers = new ArrayList<>();
         try (DirectoryStream<Path> all =
@@ -112,7 +104,7 @@ public final class AgentLibrary {
         return providers;
     }
 
-    /** What an agent says of itself. */
+    /** Returns the metadata of an agent. */
     public Metadata metadata(AgentName name) {
         return switch (name.standard()) {
             case "ocf" -> ofProgram(OcfAgent.program(places, name), name, "meta-data");
@@ -159,13 +151,13 @@ public final class AgentLibrary {
     private Metadata run(Path program, AgentName name, String... words) throws SystemCallException {
         AgentCall call = new AgentCall(name.type(), name, words[0], LIMIT_MS, Map.of());
         Map<String, String> environment = OcfEnvironment.of(places, call);
-        environment.remove(OcfEnvironment.RESOURCE); // it is no resource's
+        environment.remove(OcfEnvironment.RESOURCE); // a metadata query belongs to no resource
         Command command = ProgramAgent.command(program, environment, words);
         Interruption interruption = new Interruption();
         try (TimeLimit limit = new TimeLimit(interruption, LIMIT_MS)) {
             ProgramRun.Ended ended = ProgramRun.run(command, interruption, METADATA_BYTES);
             if (limit.isOver()) {
-                return Metadata.none("it does not answer");
+                return Metadata.none("the agent timed out");
             }
             String text = ended.output().text();
             if (ended.end() instanceof End.Exited(int status) && status == 0 && !text.isBlank()) {
@@ -173,13 +165,13 @@ public final class AgentLibrary {
             }
             String said = ended.output().error().lines().findFirst().orElse("");
             return Metadata.none(
-                    "it ended with exit code "
+                    "the agent exited with code "
                             + ended.status()
                             + (said.isEmpty() ? "" : ": " + said));
         }
     }
 
-    /** The names of programs in a directory. */
+    /** Returns the names of the executable files in a directory that start with the prefix. */
     private static Set<String> files(Path directory, String prefix) {
         Set<String> names = new TreeSet<>();
         try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
@@ -198,7 +190,7 @@ public final class AgentLibrary {
         return names;
     }
 
-    /** The services that systemd has, without their ending; none without systemd. */
+    /** Returns the systemd service names without their suffix, or an empty set if systemd is absent. */
     private Set<String> units() {
         Optional<Path> systemctl = places.program("systemctl");
         if (systemctl.isEmpty()) {

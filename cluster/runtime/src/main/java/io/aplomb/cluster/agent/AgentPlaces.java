@@ -4,19 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * Where agents are, and where they keep things. Of a node, not of a machine: several nodes on one
- * do not disturb each other.
- *
- * @param node the node's name
- * @param state the directory of the node's state
- * @param run for state files and pid files of agents; does not outlive the machine where it can
- * @param ocfRoot {@code /usr/lib/ocf}
- * @param initScripts {@code /etc/init.d}
- * @param fenceAgents {@code /usr/sbin}
- * @param unitOverrides {@code /run/systemd/system}
- * @param searchPath for programs, as PATH
- */
+/** Immutable set of the paths where agents are installed and keep their state. The paths are per node, so that several nodes can share a machine. @param node the node name @param state the node's state directory @param run the directory for agents' state files and PID files; where possible, one that is cleared on reboot @param ocfRoot usually {@code /usr/lib/ocf} @param initScripts usually {@code /etc/init.d} @param fenceAgents usually {@code /usr/sbin} @param unitOverrides usually {@code /run/systemd/system} @param searchPath the program search path, in the format of PATH */
 public record AgentPlaces(
         String node,
         Path state,
@@ -27,13 +15,13 @@ public record AgentPlaces(
         Path unitOverrides,
         String searchPath) {
 
-    /** Of the one node of a machine. */
+    /** State directory on a machine that runs a single node. */
     public static final Path DEFAULT_STATE = Path.of("/var/lib/aplomb/cluster");
 
     private static final String STANDARD_PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** The usual places. */
+    /** Returns the default paths for a node. */
     public static AgentPlaces of(String node, Path state) {
         return new AgentPlaces(
                 node,
@@ -46,22 +34,22 @@ public record AgentPlaces(
                 STANDARD_PATH);
     }
 
-    /** HA_RSCTMP of the agents. */
+    /** Returns the directory passed to agents as HA_RSCTMP. */
     Path temporary() {
         return run.resolve("resource-agents");
     }
 
-    /** The words by which agents speak to the cluster: crm_attribute and the like. */
+    /** Returns the directory of the commands that agents use to call the cluster, such as crm_attribute. */
     Path tools() {
         return state.resolve("agent-tools");
     }
 
-    /** Where those leave their questions. */
+    /** Returns the directory in which those commands place their requests. */
     Path spool() {
         return state.resolve("agent-spool");
     }
 
-    /** A program of the search path. */
+    /** Looks up a program in the search path. */
     Optional<Path> program(String name) {
         for (String folder : searchPath.split(":")) {
             Path file = Path.of(folder, name);
@@ -72,7 +60,7 @@ public record AgentPlaces(
         return Optional.empty();
     }
 
-    /** A program by its path, or by its name in the search path. */
+    /** Resolves a program given either as a path or as a name in the search path. */
     Optional<Path> executable(String word) {
         return word.contains("/")
                 ? Optional.of(Path.of(word)).filter(Files::isExecutable)

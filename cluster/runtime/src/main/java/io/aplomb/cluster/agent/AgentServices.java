@@ -4,65 +4,48 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What agents may ask of the cluster, and tell it, by {@code crm_attribute}, {@code attrd_updater},
- * {@code crm_node} and {@code crm_resource}. From any thread; calls may wait for the cluster, but
- * for seconds only: an agent waits.
- */
+/** Cluster queries and updates that agents make through {@code crm_attribute}, {@code attrd_updater}, {@code crm_node} and {@code crm_resource}. <p>Thread-safe. Calls may block on the cluster, but only for seconds, because an agent is waiting. */
 public interface AgentServices {
 
-    /** Where a node's attribute is kept. */
+    /** Storage class of a node attribute. */
     enum Store {
-        /** Until the node leaves the cluster ({@code --lifetime reboot}). */
+        /** Kept until the node leaves the cluster ({@code --lifetime reboot}). */
         TRANSIENT,
-        /** In the configuration ({@code --lifetime forever}). */
+        /** Stored in the configuration ({@code --lifetime forever}). */
         PERMANENT,
-        /** In the configuration, as a capacity ({@code --utilization}). */
+        /** Stored in the configuration as a capacity ({@code --utilization}). */
         UTILIZATION
     }
 
-    /**
-     * A node of the cluster.
-     *
-     * @param member whether it is there now
-     */
+    /** A cluster node. @param member whether the node is currently a member */
     record Node(String name, long id, boolean member) {}
 
-    /**
-     * Where a resource runs.
-     *
-     * @param promoted whether in the promoted role
-     */
+    /** A node on which a resource is active. @param promoted whether the resource has the promoted role there */
     record Place(String node, boolean promoted) {}
 
-    /** The cluster cannot answer, or refuses. */
+    /** Thrown when the cluster is unavailable or rejects the request. */
     final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
-        /** The message is for people. */
+        /** Creates an exception with a human-readable message. */
         public Refused(String message) {
             super(message);
         }
     }
 
-    /** This node's name. */
+    /** Returns the name of this node. */
     String self();
 
-    /** All nodes that the cluster knows. */
+    /** Returns all nodes known to the cluster. */
     List<Node> nodes() throws Refused;
 
-    /** Whether this node is of the part that decides. */
+    /** Returns whether this node is in the partition that has quorum. */
     boolean hasQuorum();
 
-    /** An attribute of a node. */
+    /** Returns a node attribute. */
     Optional<String> attribute(String node, String name, Store store) throws Refused;
 
-    /**
-     * Sets an attribute of a node.
-     *
-     * @param value null to remove it
-     * @param dampening how long further changes are waited for, {@code 5s}; null for what it was
-     */
+    /** Sets a node attribute. @param value the new value, or null to remove the attribute @param dampening how long to wait for further changes, such as {@code 5s}, or null to keep the current setting */
     void attribute(
             String node,
             String name,
@@ -71,20 +54,15 @@ public interface AgentServices {
             @Nullable String dampening)
             throws Refused;
 
-    /** An option of the cluster. */
+    /** Returns a cluster option. */
     Optional<String> option(String name) throws Refused;
 
-    /**
-     * Sets an option of the cluster.
-     *
-     * @param set the id of the set it shall be in; null for the usual one
-     * @param value null to remove it
-     */
+    /** Sets a cluster option. @param set the ID of the property set, or null for the default set @param value the new value, or null to remove the option */
     void option(@Nullable String set, String name, @Nullable String value) throws Refused;
 
-    /** Where a resource runs; empty for nowhere. */
+    /** Returns the nodes on which a resource is active. */
     List<Place> places(String resource) throws Refused;
 
-    /** A parameter of a resource, as it is configured. */
+    /** Returns the configured value of a resource parameter. */
     Optional<String> parameter(String resource, String name) throws Refused;
 }

@@ -19,18 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers what agents ask the cluster. A call of {@code crm_attribute} in an agent is a few lines
- * of sh that leave the question in a file and read the answer from a named pipe: no program has to
- * start but mkfifo(1), so a call takes some two milliseconds, where a Java machine takes hundreds.
+ * Server for the requests that agents send to the cluster. The {@code crm_attribute} that an agent
+ * calls is a short shell script that writes its request to a file and reads the reply from a named
+ * pipe. It starts no program except mkfifo(1), so a call takes about two milliseconds, whereas
+ * starting a JVM takes hundreds.
  *
  * <pre>
  *  crm_attribute (sh)                       this thread (inotify)
  *  mkfifo 4711.a, opens it
  *  writes 4711.q, closes it     ------->    reads 4711.q
- *  reads its lines, ends        &lt;-------    writes 4711.a, removes both
+ *  reads the reply, exits       &lt;-------    writes 4711.a, removes both
  * </pre>
  *
- * <p>Only who runs as the node's own user may ask: the directory is nobody else's.
+ * <p>Only the node's own user can send requests, because no other user can access the directory.
  */
 public final class AgentSpool implements Closeable {
 
@@ -40,10 +41,10 @@ public final class AgentSpool implements Closeable {
     private static final String ANSWER = ".a";
     private static final long STOP_PATIENCE_MS = 5_000;
 
-    /** Longer ones are nobody's who plays by the rules. */
+    /** Maximum request size. No well-behaved agent exceeds it. */
     private static final int QUESTION_BYTES = 64 * 1024;
 
-    /** A named pipe holds 64 KiB; nobody reads before all is written. */
+    /** Maximum reply size. A named pipe holds 64 KiB, and the client does not read until the whole reply is written. */
     private static final int ANSWER_BYTES = 48 * 1024;
 
     private final Path directory;
@@ -61,12 +62,7 @@ public final class AgentSpool implements Closeable {
         this.poller = poller;
     }
 
-    /**
-     * Writes the tools that agents call, and begins to answer.
-     *
-     * @param program the whole program, for questions that are not for here: {@code
-     *     /usr/bin/aplomb}
-     */
+    /** Installs the commands that agents call and starts serving requests. @param program the main executable, such as {@code /usr/bin/aplomb}, which handles the requests that are not served here */
     public static AgentSpool open(AgentPlaces places, AgentServices services, Path program)
             throws IOException {
         install(places, program);
@@ -125,7 +121,7 @@ public final class AgentSpool implements Closeable {
         }
     }
 
-    /** As one word of sh. */
+    /** Quotes a path as a single shell argument. */
     private static String quoted(Path path) {
         return "'" + path.toString().replace("'", "'\\''") + "'";
     }
@@ -147,12 +143,12 @@ public final class AgentSpool implements Closeable {
                         case DirectoryEvents.Event.Changed(int _, String name) -> see(name);
                         case DirectoryEvents.Event.Lost() -> seeAll();
                         case DirectoryEvents.Event.DirectoryGone(int _) ->
-                                LOG.error("{} is gone: agents get no answers", directory);
+                                LOG.error("{} was removed: agent requests cannot be served", directory);
                     }
                 }
             }
         } catch (IOException failure) {
-            LOG.error("agents get no answers any more: {}", failure.getMessage());
+            LOG.error("agent requests can no longer be served: {}", failure.getMessage());
         }
     }
 
@@ -162,7 +158,7 @@ public final class AgentSpool implements Closeable {
         }
     }
 
-    /** A removal is reported, too: then there is nothing to read. */
+    /** Handles a directory event. Deletions raise events too, and leave nothing to read. */
     private void see(String name) {
         Path question = directory.resolve(name);
         if (name.endsWith(QUESTION) && Files.exists(question)) {
@@ -180,17 +176,17 @@ public final class AgentSpool implements Closeable {
                 send(pipe, answer.get());
             }
         } catch (IOException | RuntimeException failure) {
-            LOG.warn("a question of an agent: {}", failure.toString());
+            LOG.warn("cannot serve an agent request: {}", failure.toString());
         }
     }
 
     private Optional<ToolAnswer> answer(Path question) throws IOException {
         if (Files.size(question) > QUESTION_BYTES) {
             Files.delete(question);
-            return Optional.of(ToolAnswer.refused(ToolAnswer.USAGE, "the question is too long\n"));
+            return Optional.of(ToolAnswer.refused(ToolAnswer.USAGE, "the request is too long\n"));
         }
         byte[] octets = Files.readAllBytes(question);
-        // Who has the file has the question: the report of one may come twice.
+        // A request may be reported twice. The thread that deletes the file handles it.
         if (!Files.deleteIfExists(question)) {
             return Optional.empty();
         }
@@ -206,13 +202,10 @@ public final class AgentSpool implements Closeable {
                                 () ->
                                         ToolAnswer.refused(
                                                 ToolAnswer.USAGE,
-                                                "the question is no question\n")));
+                                                "the request is malformed\n")));
     }
 
-    /**
-     * Reads words: of each a line with its length in octets, the octets, and a line end; at last a
-     * line with a dot. The first two are the tool and the resource that asks.
-     */
+    /** Parses a request into its arguments. Each is encoded as a line with its length in bytes, then the bytes and a newline. A line with a single dot ends the request. The first two arguments are the command name and the calling resource. */
     static Optional<List<String>> parse(byte[] octets) {
         List<String> words = new ArrayList<>();
         int at = 0;
@@ -241,7 +234,7 @@ public final class AgentSpool implements Closeable {
         return Optional.empty();
     }
 
-    /** The asking process has the pipe open for both directions: what is written stays in it. */
+    /** Writes the reply. The client has the pipe open for reading and writing, so the data stays buffered in it. */
     private static void send(Path pipe, ToolAnswer answer) throws IOException {
         List<String> output = answer.output().lines().toList();
         List<String> error = answer.error().lines().toList();
@@ -256,7 +249,7 @@ public final class AgentSpool implements Closeable {
         error.forEach(line -> text.append(line).append('\n'));
         byte[] octets = text.toString().getBytes(StandardCharsets.UTF_8);
         if (octets.length > ANSWER_BYTES) {
-            send(pipe, ToolAnswer.refused(ToolAnswer.ERROR, "the answer is too long"));
+            send(pipe, ToolAnswer.refused(ToolAnswer.ERROR, "the reply is too long"));
             return;
         }
         int fd = Descriptors.openPipe(pipe.toString());
@@ -268,11 +261,11 @@ public final class AgentSpool implements Closeable {
         }
     }
 
-    /** Answers nobody any more. */
+    /** Stops serving requests. */
     @Override
     public void close() {
         if (stopping) {
-            return; // its descriptors may be others' by now
+            return; // the descriptor numbers may have been reused
         }
         stopping = true;
         try {
@@ -280,7 +273,7 @@ public final class AgentSpool implements Closeable {
             poller.wake();
             thread.join(STOP_PATIENCE_MS);
         } catch (SystemCallException ended) {
-            LOG.debug("no question is answered any more: {}", ended.getMessage());
+            LOG.debug("agent requests are no longer served: {}", ended.getMessage());
         } catch (IOException kept) {
             LOG.warn("{}: {}", directory, kept.getMessage());
         } catch (InterruptedException asked) {

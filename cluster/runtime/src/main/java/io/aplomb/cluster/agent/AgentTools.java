@@ -10,13 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * The words by which agents speak to the cluster, with Pacemaker's options, outputs and exit codes.
- * What agents do not use is left to the whole program ({@link ToolAnswer#ELSEWHERE}).
- */
+/** Implementation of the commands that agents use to call the cluster, with Pacemaker's options, output and exit codes. Features that agents do not use are delegated to the main executable ({@link ToolAnswer#ELSEWHERE}). */
 final class AgentTools {
 
-    /** The words that are answered here. */
+    /** The commands implemented here. */
     static final List<String> NAMES =
             List.of("crm_attribute", "crm_master", "attrd_updater", "crm_node", "crm_resource");
 
@@ -83,11 +80,7 @@ final class AgentTools {
         this.services = services;
     }
 
-    /**
-     * Answers a question; may wait as {@link AgentServices} does.
-     *
-     * @param instance OCF_RESOURCE_INSTANCE of who asks; empty for none
-     */
+    /** Executes a command. May block as {@link AgentServices} does. @param instance the caller's OCF_RESOURCE_INSTANCE, or empty if it has none */
     ToolAnswer answer(String tool, String instance, List<String> words) {
         try {
             return switch (tool) {
@@ -138,7 +131,7 @@ final class AgentTools {
                 : ToolAnswer.elsewhere();
     }
 
-    /** A promotion score is transient unless told otherwise; crm_master's is not. */
+    /** Selects the storage class. A promotion score is transient by default, except when set through crm_master. */
     private static Store store(
             ToolOptions options, String type, boolean promotion, boolean master) {
         if (options.has("utilization")) {

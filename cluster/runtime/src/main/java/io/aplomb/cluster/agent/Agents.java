@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The agents of a node by their names. Safe for many threads. */
+/** Registry of a node's resource agents, indexed by name. Thread-safe. */
 public final class Agents implements Closeable {
 
     private final AgentPlaces places;
@@ -39,18 +39,14 @@ public final class Agents implements Closeable {
                         "Filesystem", new FilesystemAgent(places));
     }
 
-    /**
-     * Makes the directories that agents need, and starts the threads that built-in ones share.
-     *
-     * @throws IOException when the state directory cannot be written
-     */
+    /** Creates the directories that agents need and starts the threads shared by the built-in agents. @throws IOException if the state directory is not writable */
     public static Agents open(AgentPlaces places, FenceRegistry devices) throws IOException {
         RunFolder.prepare(places);
         DeathWatch deaths = DeathWatch.start();
         try {
             NeighbourNews news = new NeighbourNews();
             Thread.ofPlatform()
-                    .name("agent-rehearsal")
+                    .name("agent-warmup")
                     .daemon()
                     .start(() -> Rehearsal.run(places, news));
             return new Agents(places, devices, deaths, news);
@@ -60,23 +56,23 @@ public final class Agents implements Closeable {
         }
     }
 
-    /** The agent of that name; of one that is not here every operation says so. */
+    /** Returns the agent with the given name. If it is not installed, returns one whose operations all report that. */
     Agent of(AgentName name) {
         if (!isPlain(name.type()) || !isPlain(name.provider())) {
-            return new Missing("no agent has a name like " + name);
+            return new Missing("invalid agent name " + name);
         }
         if (name.standard().equals("aplomb")) {
             Agent agent = builtIn.get(name.type());
             return agent != null
                     ? agent
                     : new Missing(
-                            "there is no agent " + name + "; there are " + BuiltInAgents.NAMES);
+                            "there is no agent " + name + "; available agents: " + BuiltInAgents.NAMES);
         }
         Agent agent = classes.get(name.standard());
         return agent != null ? agent : new Missing("there are no agents of class " + name);
     }
 
-    /** Names are parts of paths. */
+    /** Returns whether a name is safe to use as a path component. */
     private static boolean isPlain(@Nullable String name) {
         return name == null || (!name.contains("/") && !name.startsWith(".") && !name.isEmpty());
     }
@@ -89,14 +85,14 @@ public final class Agents implements Closeable {
         return deaths;
     }
 
-    /** Nothing is watched any more; resources stay as they are. */
+    /** Stops all monitoring of processes. Resources are left running. */
     @Override
     public void close() {
         news.close();
         deaths.close();
     }
 
-    /** In the place of an agent that is not on this node. */
+    /** Placeholder for an agent that is not installed on this node. */
     private record Missing(String reason) implements Agent {
 
         @Override

@@ -6,18 +6,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The names of the agents of class {@code aplomb}, and what they say of themselves. */
+/** Names and metadata of the agents of class {@code aplomb}. */
 final class BuiltInAgents {
 
-    /** In order. */
+    /** The agent names, sorted. */
     static final List<String> NAMES = List.of("Filesystem", "IPaddr2", "Process", "Tomcat");
 
     private BuiltInAgents() {}
 
-    /** The description of one: a file of this program. */
+    /** Loads an agent's metadata from the class path. */
     static Metadata metadata(String type) {
         if (!NAMES.contains(type)) {
-            return Metadata.none("there is no agent aplomb:" + type + "; there are " + NAMES);
+            return Metadata.none("there is no agent aplomb:" + type + "; available agents: " + NAMES);
         }
         String file = "/io/aplomb/cluster/agent/" + type + ".xml";
         try (var text = BuiltInAgents.class.getResourceAsStream(file)) {

@@ -4,7 +4,7 @@ import io.aplomb.linux.ChildProcess.Command;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Any command; another one says whether it is well. */
+/** Foreground program given as an arbitrary command, with an optional second command as its health check. */
 record CommandProgram(AgentPlaces places) implements Foreground {
 
     @Override
@@ -18,7 +18,8 @@ record CommandProgram(AgentPlaces places) implements Foreground {
             return AgentAnswer.of(Ocf.SUCCESS);
         }
         Map<String, String> environment = OcfEnvironment.common(places, call.resource());
-        environment.remove(OcfEnvironment.RESOURCE); // it is not of the resource: no stop ends it
+        // not part of the resource, so a stop must not kill it
+        environment.remove(OcfEnvironment.RESOURCE);
         environment.putAll(wanted.environment());
         String program =
                 places.executable(wanted.health().getFirst())

@@ -3,17 +3,14 @@ package io.aplomb.cluster.agent;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A command line as words. Blanks separate them; quotes and backslashes keep some together, as in
- * sh(1). What needs a shell gets one. Pure.
- */
+/** Splitter for command lines. Whitespace separates arguments; quotes and backslashes work as in sh(1). A line that uses other shell syntax is passed to a shell. */
 final class CommandWords {
 
     private static final String NEEDS_SHELL = "|&;<>()$`*?[]#~{}\n";
 
     private CommandWords() {}
 
-    /** The words to run; those of a shell that runs the line where a shell is needed. */
+    /** Returns the arguments to execute, which invoke a shell if the line needs one. */
     static List<String> of(String line) {
         if (line.chars().anyMatch(c -> NEEDS_SHELL.indexOf(c) >= 0)) {
             return List.of("/bin/sh", "-c", line);
@@ -21,7 +18,7 @@ final class CommandWords {
         return split(line);
     }
 
-    /** The words of a line, with nothing of a shell but its quotes. */
+    /** Splits a line into arguments, interpreting only quotes and backslashes. */
     static List<String> split(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();

@@ -10,21 +10,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells the moment a process ends (pidfd_open(2)), on a thread of its own. From any thread.
- *
- * <p>What agents leave behind becomes a child of this program when the agent ends, so that its end
- * is taken note of at once: until then agents that ask by {@code kill -0} take it for alive, and
- * the first process of a container may be slow about it.
- *
- * <p>Descriptors are polled and closed by that thread only.
- */
+/** Watcher that reports process exits immediately (pidfd_open(2)) from a dedicated thread. <p>Background processes of an agent may be reparented to this process when the agent exits, so that they are reaped promptly. Until a process is reaped, agents that test it with {@code kill -0} consider it alive, and PID 1 of a container may be slow to reap. <p>Thread-safe. Only the watcher thread polls and closes descriptors. */
 final class DeathWatch implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeathWatch.class);
     private static final long STOP_PATIENCE_MS = 5_000;
 
-    /** No more than a belt to the braces of {@link Poller#wake}. */
+    /** Poll timeout. It is only a safety net for {@link Poller#wake}. */
     private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Poller poller;
@@ -53,7 +45,7 @@ final class DeathWatch implements Closeable {
         this.thread = Thread.ofPlatform().name("agent-deaths").daemon().unstarted(this::run);
     }
 
-    /** Begins to watch. */
+    /** Starts the watcher thread. */
     static DeathWatch start() throws SystemCallException {
         Orphans.seeTo();
         DeathWatch watch = new DeathWatch(Poller.open());
@@ -61,12 +53,7 @@ final class DeathWatch implements Closeable {
         return watch;
     }
 
-    /**
-     * Watches a process until it ends or is forgotten.
-     *
-     * @param process closed by the watch
-     * @param died called on the watch's thread, once
-     */
+    /** Watches a process until it exits or {@link #forget} is called. @param process the descriptor, which this watcher closes @param died called once, on the watcher thread */
     void watch(String owner, ProcessDescriptor process, Runnable died) {
         synchronized (all) {
             all.add(new Watched(owner, process, died));
@@ -74,7 +61,7 @@ final class DeathWatch implements Closeable {
         wake();
     }
 
-    /** Watches no more for this owner. */
+    /** Stops watching the processes of an owner. */
     void forget(String owner) {
         synchronized (all) {
             all.stream()
@@ -84,7 +71,7 @@ final class DeathWatch implements Closeable {
         wake();
     }
 
-    /** How many processes are watched. */
+    /** Returns the number of watched processes. */
     int size() {
         synchronized (all) {
             return (int) all.stream().filter(one -> !one.forgotten).count();
@@ -95,7 +82,7 @@ final class DeathWatch implements Closeable {
         try {
             poller.wake();
         } catch (SystemCallException ended) {
-            LOG.debug("the watch of processes has ended: {}", ended.getMessage());
+            LOG.debug("the process exit watcher has stopped: {}", ended.getMessage());
         }
     }
 
@@ -108,7 +95,7 @@ final class DeathWatch implements Closeable {
                 }
             }
         } catch (SystemCallException failure) {
-            LOG.error("ends of processes are no longer noticed: {}", failure.getMessage());
+            LOG.error("process exits can no longer be detected: {}", failure.getMessage());
         }
     }
 
@@ -116,7 +103,7 @@ final class DeathWatch implements Closeable {
         try {
             dead.died.run();
         } catch (RuntimeException defect) {
-            LOG.error("the end of process {} of {}", dead.process.pid(), dead.owner, defect);
+            LOG.error("cannot handle the exit of process {} of {}", dead.process.pid(), dead.owner, defect);
         }
     }
 
@@ -146,11 +133,11 @@ final class DeathWatch implements Closeable {
         return dead;
     }
 
-    /** Ends the thread, and waits for that. */
+    /** Stops the watcher thread and waits for it. */
     @Override
     public void close() {
         if (stopping) {
-            return; // its descriptors may be others' by now
+            return; // the descriptor numbers may have been reused
         }
         stopping = true;
         wake();

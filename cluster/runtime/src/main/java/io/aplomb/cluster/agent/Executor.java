@@ -23,14 +23,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Does on this node what the cluster orders: runs operations of resources, now and again and again,
- * and tells what comes of them. Safe for many threads; no call waits for an agent but {@link
- * #debug} and {@link #stopAll}.
- *
- * <p>{@link OperationSchedule} decides; one thread does what it asks for and tells the listener;
- * each operation under way has a thread of its own, for agents wait in system calls.
- */
+/** Local executor of the one-off and recurring resource operations that the cluster requests. It reports their results to a listener. <p>{@link OperationSchedule} makes the decisions. One dispatcher thread applies them and notifies the listener. Each running operation has its own thread, because agents block in system calls. <p>Thread-safe. Only {@link #debug} and {@link #stopAll} wait for an agent. */
 public final class Executor implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Executor.class);
@@ -47,7 +40,7 @@ public final class Executor implements Closeable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    /** Guarded by the lock, as the next two. */
+    /** Guarded by the lock, as are the next two fields. */
     private final OperationSchedule schedule;
 
     private final Deque<ScheduleEffect> effects = new ArrayDeque<>();
@@ -69,12 +62,7 @@ public final class Executor implements Closeable {
                 new MainProcessWatch(agents.places(), agents.deaths(), listener, this::stimulate);
     }
 
-    /**
-     * Starts one. The processes it runs have the namespaces of the calling thread.
-     *
-     * @param limit so many operations run at once (node-action-limit)
-     * @param firstCallId the number of the first order
-     */
+    /** Starts an executor. The processes that it runs inherit the namespaces of the calling thread. @param limit the maximum number of concurrent operations (node-action-limit) @param firstCallId the call ID of the first request */
     public static Executor start(
             Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
         OperationSchedule schedule =
@@ -85,22 +73,17 @@ public final class Executor implements Closeable {
         return executor;
     }
 
-    /** Pacemaker's default for node-action-limit: twice the number of processors. */
+    /** Returns Pacemaker's default for node-action-limit: twice the number of processors. */
     public static int defaultLimit() {
         return 2 * Runtime.getRuntime().availableProcessors();
     }
 
-    /** Takes an order; its results go to the listener. */
+    /** Submits a request. Its results are reported to the listener. */
     public void execute(OperationOrder order) {
         change(() -> schedule.submit(order, now()));
     }
 
-    /**
-     * Ends a recurring operation, or an order that has not begun. If there is one, the listener
-     * gets {@link OperationResult.Status#CANCELLED} for it.
-     *
-     * @return whether there is one
-     */
+    /** Cancels a recurring operation or a request that has not started. If one is found, the listener receives {@link OperationResult.Status#CANCELLED} for it. @return whether one was found */
     public boolean cancel(String resource, String operation, long intervalMs) {
         lock.lock();
         try {
@@ -113,17 +96,17 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** Changes how many operations run at once; at least 1. */
+    /** Sets the maximum number of concurrent operations. Values below 1 count as 1. */
     public void limit(int most) {
         change(() -> schedule.limit(Math.max(1, most), now()));
     }
 
-    /** Has the monitors of a resource run now. */
+    /** Runs the monitors of a resource immediately. */
     public void stimulate(String resource) {
         change(() -> schedule.stimulate(resource, now()));
     }
 
-    /** The orders that run now. */
+    /** Returns the requests that are currently running. */
     public List<OperationOrder> running() {
         lock.lock();
         try {
@@ -133,7 +116,7 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** The orders that run again and again. */
+    /** Returns the recurring requests. */
     public List<OperationOrder> recurring() {
         lock.lock();
         try {
@@ -143,22 +126,17 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** The resources that this node has, in the order of their starts. */
+    /** Returns the resources that this node holds, in start order. */
     public List<String> held() {
         return holds.all().stream().map(held -> held.call().resource()).toList();
     }
 
-    /** What the agent of a resource printed in its last runs, the oldest first. */
+    /** Returns the output of the most recent agent runs for a resource, oldest first. */
     public List<PastRun> outputs(String resource) {
         return outputs.of(resource);
     }
 
-    /**
-     * Runs an operation for a person who wants to see it, beside the cluster; waits for its end.
-     *
-     * @param resource its name, for agents that keep files
-     * @param trace whether the agent shall tell all it does
-     */
+    /** Runs an operation outside the cluster's control, for debugging, and waits for it to finish. @param resource the resource name, which agents use to name their state files @param trace whether to enable agent tracing */
     public AgentAnswer debug(
             AgentName agent,
             String resource,
@@ -175,12 +153,7 @@ public final class Executor implements Closeable {
         return limited(agents.of(agent), new AgentCall(resource, agent, operation, timeoutMs, all));
     }
 
-    /**
-     * Stops all that this node has, in an order in which nothing loses what it stands on; for a
-     * node that leaves. Recurring operations end. Waits until all is done.
-     *
-     * @return those that could not be stopped
-     */
+    /** Cancels all recurring operations and stops every resource of this node, dependents first. Used when the node leaves the cluster. Blocks until all stops have finished. @return the resources that could not be stopped */
     public List<String> stopAll() throws InterruptedException {
         for (OperationOrder order : recurring()) {
             boolean _ = cancel(order.resource(), order.operation(), order.intervalMs());
@@ -192,11 +165,11 @@ public final class Executor implements Closeable {
         AgentCall call = held.call().with("stop");
         AgentAnswer answer = limited(held.agent(), call);
         holds.after(held.agent(), call, answer, false);
-        LOG.info("{} is stopped: {} {}", call.resource(), answer.rc(), answer.exitReason());
+        LOG.info("stop of {} finished: {} {}", call.resource(), answer.rc(), answer.exitReason());
         return answer.rc() == Ocf.SUCCESS;
     }
 
-    /** Runs an operation on this thread, beside the schedule. */
+    /** Runs an operation with its timeout on the calling thread, bypassing the schedule. */
     private static AgentAnswer limited(Agent agent, AgentCall call) throws InterruptedException {
         Interruption interruption = new Interruption();
         try (TimeLimit limit = new TimeLimit(interruption, call.timeoutMs())) {
@@ -241,11 +214,11 @@ public final class Executor implements Closeable {
                 due.forEach(this::perform);
             }
         } catch (InterruptedException asked) {
-            LOG.debug("the executor ends");
+            LOG.debug("the executor is stopping");
         }
     }
 
-    /** Waits for something to do; nothing when this executor is closed. */
+    /** Waits for effects to apply. Returns an empty list once this executor is closed. */
     private List<ScheduleEffect> take() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -264,7 +237,7 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** Returns early at times; who calls looks at the schedule again and again. */
+    /** Waits for a change or the next deadline. May return early, so the caller must loop. */
     @SuppressWarnings("WaitNotInLoop")
     private void awaitChange() throws InterruptedException {
         long nextMs = schedule.nextDueMs();
@@ -301,7 +274,7 @@ public final class Executor implements Closeable {
             operations.execute(() -> operate(run, order, interruption));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             interruptions.remove(run);
-            AgentAnswer answer = AgentAnswer.failed("no thread for it: " + noThread.getMessage());
+            AgentAnswer answer = AgentAnswer.failed("cannot start a thread for the operation: " + noThread.getMessage());
             change(() -> schedule.finished(run, answer, now()));
         }
     }
@@ -328,7 +301,7 @@ public final class Executor implements Closeable {
         AgentCall call = AgentCall.of(order);
         long begunNs = clock.monotonicNs();
         Agent agent = agents.of(order.agent());
-        AgentAnswer answer = held(agent, call, ask(agent, call, interruption), order.isProbe());
+        AgentAnswer answer = trackResult(agent, call, ask(agent, call, interruption), order.isProbe());
         outputs.keep(
                 new PastRun(
                         order.resource(),
@@ -352,7 +325,7 @@ public final class Executor implements Closeable {
             processes.before(call);
             return agent.perform(call, interruption);
         } catch (InterruptedException ended) {
-            return AgentAnswer.failed("it was ended");
+            return AgentAnswer.failed("the operation was aborted");
         } catch (RuntimeException | Error defect) {
             return defect(call, defect);
         } finally {
@@ -360,8 +333,8 @@ public final class Executor implements Closeable {
         }
     }
 
-    /** The answer, once the guard knows what follows from it; a failure where it does not. */
-    private AgentAnswer held(Agent agent, AgentCall call, AgentAnswer answer, boolean probe) {
+    /** Reports the consequences of a result to the watchdog and returns the result, or a failure if reporting fails. */
+    private AgentAnswer trackResult(Agent agent, AgentCall call, AgentAnswer answer, boolean probe) {
         try {
             holds.after(agent, call, answer, probe);
             return answer;
@@ -371,11 +344,11 @@ public final class Executor implements Closeable {
     }
 
     private static AgentAnswer defect(AgentCall call, Throwable defect) {
-        LOG.error("{} of {}", call.operation(), call.resource(), defect);
+        LOG.error("internal error in {} of {}", call.operation(), call.resource(), defect);
         return AgentAnswer.failed("defect: " + defect);
     }
 
-    /** Ends what runs and begins nothing more; resources stay as they are. */
+    /** Aborts the running operations and starts no new ones. Resources are left running. */
     @Override
     public void close() {
         lock.lock();

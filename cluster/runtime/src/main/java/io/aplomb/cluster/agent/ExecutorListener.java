@@ -4,30 +4,21 @@ import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.watchdog.Hold;
 import java.util.Set;
 
-/** Whom the {@link Executor} tells. Nothing but {@link #held} may throw. */
+/** Listener for {@link Executor} events. Only {@link #held} may throw. */
 public interface ExecutorListener {
 
-    /**
-     * What came of an order, in the order in which it came; on one thread of the executor. After
-     * {@link OperationResult.Status#CANCELLED} a recurring operation is gone.
-     */
+    /** Receives the result of a request. Results arrive in order on a single executor thread. After {@link OperationResult.Status#CANCELLED}, a recurring operation no longer exists. */
     void result(OperationResult result);
 
-    /**
-     * This node has a resource, or is about to start it; or it has got another recipe. On the
-     * thread of the operation, which goes on when this returns, and fails when it throws.
-     */
+    /** Called when this node has a resource or is about to start it, and when its emergency stop steps change. Runs on the operation's thread: the operation continues when this method returns and fails if it throws. */
     void held(Hold hold);
 
-    /** A resource that this node has needs fewer others than before; nobody waits for this. */
+    /** Called when a resource on this node has fewer dependencies than before. No operation depends on the outcome. */
     void eased(Hold hold);
 
-    /**
-     * The end of these processes will be noticed at once from now on; on the thread of an
-     * operation.
-     */
+    /** Called on an operation's thread once the exit of these processes will be detected immediately. */
     default void follows(String resource, Set<Integer> processes) {}
 
-    /** It is stopped; on the thread of the operation. */
+    /** Called on the operation's thread after a resource has stopped. */
     void released(String resource);
 }

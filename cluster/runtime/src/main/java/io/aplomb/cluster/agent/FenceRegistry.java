@@ -2,28 +2,19 @@ package io.aplomb.cluster.agent;
 
 import java.util.Map;
 
-/**
- * The fence devices that this node may use: what a resource of class {@code stonith} is. Calls may
- * wait for the fence agent; from any thread.
- */
+/** Registry of the fence devices that this node may use. It backs resources of class {@code stonith}. <p>Thread-safe. Calls may block on the fence agent. */
 public interface FenceRegistry {
 
-    /**
-     * Makes a device known.
-     *
-     * @param agent {@code fence_ipmilan}
-     * @param parameters of the fence agent and Pacemaker's own, {@code pcmk_host_list} for instance
-     * @throws InterruptedException when the wait was ended
-     */
+    /** Registers a device. @param agent the fence agent, such as {@code fence_ipmilan} @param parameters the fence agent's parameters and Pacemaker's own, such as {@code pcmk_host_list} @throws InterruptedException if interrupted while waiting */
     AgentAnswer register(String name, String agent, Map<String, String> parameters, long timeoutMs)
             throws InterruptedException;
 
-    /** Forgets a device; one that is not known is well. */
+    /** Removes a device. Does nothing if it is not registered. */
     void unregister(String name);
 
-    /** Whether a device is known. */
+    /** Returns whether a device is registered. */
     boolean isRegistered(String name);
 
-    /** Asks the fence agent whether the device answers. */
+    /** Runs the fence agent to check that the device responds. */
     AgentAnswer monitor(String name, long timeoutMs) throws InterruptedException;
 }

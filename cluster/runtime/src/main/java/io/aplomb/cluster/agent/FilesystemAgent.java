@@ -15,14 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code aplomb:Filesystem}: a file system that is mounted, with the parameters of {@code
- * ocf:heartbeat:Filesystem}. mount(8) and umount(8) do it, for they know the kinds of file systems;
- * who keeps it from being unmounted is found in /proc and ended.
- */
+/** Built-in agent {@code aplomb:Filesystem}, which manages a mounted file system and takes the parameters of {@code ocf:heartbeat:Filesystem}. It delegates to mount(8) and umount(8), which know the file system types. Processes that block an unmount are found through /proc and terminated. */
 final class FilesystemAgent implements Agent {
 
-    /** Users of the file system are asked to end so long before they are killed. */
+    /** Time between SIGTERM and SIGKILL for processes that use the file system. */
     private static final long ASK_MS = 2_000;
 
     private static final long LOOK_AGAIN_MS = 50;
@@ -41,11 +37,11 @@ final class FilesystemAgent implements Agent {
         String directory = call.parameter("directory", "");
         String device = call.parameter("device", "");
         if (!directory.startsWith("/") || device.isEmpty()) {
-            // Nothing can have been started with these.
+            // A start with these parameters cannot have succeeded.
             return call.operation().equals("stop")
                     ? AgentAnswer.of(Ocf.SUCCESS)
                     : AgentAnswer.of(
-                            Ocf.NOT_CONFIGURED, "parameters device and directory are needed");
+                            Ocf.NOT_CONFIGURED, "parameters device and directory are required");
         }
         try {
             Path where = Path.of(directory);
@@ -70,10 +66,10 @@ final class FilesystemAgent implements Agent {
                     ? AgentAnswer.of(Ocf.SUCCESS)
                     : AgentAnswer.of(
                             Ocf.GENERIC_ERROR,
-                            there.get().source() + " is mounted on " + directory + " already");
+                            there.get().source() + " is already mounted on " + directory);
         }
         if (device.startsWith("/") && !Files.exists(Path.of(device))) {
-            return AgentAnswer.of(Ocf.NOT_INSTALLED, device + " is not there");
+            return AgentAnswer.of(Ocf.NOT_INSTALLED, device + " does not exist");
         }
         Files.createDirectories(directory);
         List<String> words = new ArrayList<>(List.of("mount"));
@@ -119,7 +115,7 @@ final class FilesystemAgent implements Agent {
         }
     }
 
-    /** {@code force_unmount}: {@code no} ends nobody; {@code safe} is how users are looked for. */
+    /** Evaluates {@code force_unmount}. The value {@code no} forbids killing; {@code safe} is accepted, since it describes how processes are always found here. */
     private static boolean isKillingAllowed(AgentCall call) {
         String force = call.parameter("force_unmount", "true").toLowerCase(Locale.ROOT);
         return !Set.of("no", "false", "0", "off").contains(force);
@@ -128,7 +124,7 @@ final class FilesystemAgent implements Agent {
     private AgentAnswer run(AgentCall call, List<String> words, Interruption interruption) {
         Optional<Path> program = places.program(words.getFirst());
         if (program.isEmpty()) {
-            return AgentAnswer.notInstalled("there is no " + words.getFirst());
+            return AgentAnswer.notInstalled("program not found: " + words.getFirst());
         }
         AgentAnswer answer =
                 ProgramRun.ask(
@@ -177,7 +173,8 @@ final class FilesystemAgent implements Agent {
         if (!directory.startsWith("/")) {
             return Optional.empty();
         }
-        // Processes of the resource's users are other holds, which stop before this one.
+        // Resources that use the file system are separate leased resources, which stop before this
+        // one.
         String script =
                 "grep -qs -- \" $1 \" /proc/self/mountinfo || exit 0; umount -- \"$1\" && exit 0;"
                         + " fuser -skm -- \"$1\"; umount -- \"$1\"";

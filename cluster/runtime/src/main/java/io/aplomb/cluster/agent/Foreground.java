@@ -2,16 +2,16 @@ package io.aplomb.cluster.agent;
 
 import java.io.IOException;
 
-/** A kind of program that stays in the foreground: how it is run, and how one sees it is well. */
+/** A kind of program that runs in the foreground, defined by its command and its health check. */
 interface Foreground {
 
-    /** How to run it. */
+    /** Returns the parameters with which to launch the program. */
     ProcessParameters parameters(AgentCall call) throws ProcessParameters.Refused;
 
-    /** Puts in place what it needs, before it is run. */
+    /** Creates whatever the program needs before it is launched. */
     default void prepare(AgentCall call, ProcessParameters wanted)
             throws IOException, ProcessParameters.Refused {}
 
-    /** Asks the running program whether it is well. */
+    /** Checks the health of the running program. */
     AgentAnswer health(AgentCall call, ProcessParameters wanted, Interruption interruption);
 }

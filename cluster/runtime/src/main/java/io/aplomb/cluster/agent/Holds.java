@@ -10,24 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What this node has, as far as operations tell, and how the guard is rid of it. Safe for many
- * threads.
- *
- * <p>A resource needs those that had been started when its own start began: whatever depends on
- * another is started after it.
- */
+/** Tracks the resources that are active on this node according to operation results, and how the watchdog can stop each. <p>A resource is assumed to depend on all those that had already started when its own start began, because dependents always start after their dependencies. <p>Thread-safe. */
 final class Holds {
 
     private final ExecutorListener listener;
     private final Map<String, Held> held = new LinkedHashMap<>();
 
-    /**
-     * One of them.
-     *
-     * @param call is kept for a stop
-     * @param told whether the guard knows it so
-     */
+    /** One held resource. @param call the last call, kept so that the resource can be stopped @param told whether the watchdog has received this state */
     record Held(
             AgentCall call,
             Agent agent,
@@ -54,7 +43,7 @@ final class Holds {
         this.listener = listener;
     }
 
-    /** What may make the resource run is about to begin. */
+    /** Records the resource as held before an operation that may activate it. */
     void before(Agent agent, AgentCall call) {
         switch (call.operation()) {
             case "start", "migrate_from" -> hold(agent, call, false, false);
@@ -63,7 +52,7 @@ final class Holds {
         }
     }
 
-    /** An operation has ended. */
+    /** Updates the state from the result of a finished operation. */
     void after(Agent agent, AgentCall call, AgentAnswer answer, boolean probe) {
         if (answer.status() != Status.DONE) {
             return;
@@ -86,7 +75,8 @@ final class Holds {
                         hold(agent, call, isPromoted(rc), true);
                     }
                 } else if (probe && rc == Ocf.NOT_RUNNING) {
-                    // Of a recurring monitor it may mean that half of it runs still.
+                    // Only a probe counts: from a recurring monitor, this code may mean that part
+                    // of the resource is still running.
                     release(call.resource());
                 }
             }
@@ -100,10 +90,7 @@ final class Holds {
                 || rc == Ocf.DEGRADED_PROMOTED;
     }
 
-    /**
-     * Whether it was started here and nothing has changed since: then a monitor, with parameters of
-     * its own, has nothing to add.
-     */
+    /** Returns whether the resource has started here and is unchanged. In that case a monitor, which has its own parameters, must not replace the entry. */
     private synchronized boolean isHeldAs(String resource, boolean promoted) {
         Held one = held.get(resource);
         return one != null && one.told() && one.started() && one.promoted() == promoted;
@@ -150,7 +137,7 @@ final class Holds {
         return names;
     }
 
-    /** Nobody needs it any more, either: when it starts again it may be the one that needs. */
+    /** Removes a resource, including from the dependencies of others, because the direction of a dependency may be reversed when it starts again. */
     private void release(String resource) {
         List<Hold> changed = new ArrayList<>();
         synchronized (this) {
@@ -170,7 +157,7 @@ final class Holds {
         changed.forEach(listener::eased);
     }
 
-    /** What is held, in the order in which it was started. */
+    /** Returns the held resources in start order. */
     synchronized List<Held> all() {
         return List.copyOf(held.values());
     }

@@ -47,7 +47,7 @@ final class InitScriptAgent implements Agent {
         return new AgentAnswer(rc, Status.DONE, answer.exitReason(), answer.output());
     }
 
-    /** Exit codes of {@code status}, Pacemaker's mapping. */
+    /** Maps an exit code of {@code status} to an OCF code, as Pacemaker does. */
     static int ofStatus(int status) {
         return switch (status) {
             case 0 -> Ocf.SUCCESS;
@@ -57,7 +57,7 @@ final class InitScriptAgent implements Agent {
         };
     }
 
-    /** Exit codes of the other actions are those of OCF up to 7. */
+    /** Maps an exit code of any other action. Codes up to 7 are the same as in OCF. */
     static int ofAction(int status) {
         return status <= Ocf.NOT_RUNNING ? status : Ocf.GENERIC_ERROR;
     }

@@ -6,10 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * By which a run is ended from outside: the program it waits for gets a signal, or its thread is
- * interrupted. From any thread.
- */
+/** Handle for aborting a running operation from another thread. It signals the child process that the operation is waiting for or, if there is none, interrupts the operation's thread. <p>Thread-safe. */
 final class Interruption {
 
     private static final Logger LOG = LoggerFactory.getLogger(Interruption.class);
@@ -19,11 +16,7 @@ final class Interruption {
     private boolean asked;
     private boolean forced;
 
-    /**
-     * Ends the run.
-     *
-     * @param force kill it, do not ask
-     */
+    /** Aborts the operation. @param force whether to send SIGKILL instead of SIGTERM */
     synchronized void end(boolean force) {
         asked = true;
         forced |= force;
@@ -34,7 +27,7 @@ final class Interruption {
         }
     }
 
-    /** The calling thread is the one to interrupt. */
+    /** Registers the calling thread as the one to interrupt. */
     synchronized void runsHere() {
         thread = Thread.currentThread();
         if (asked) {
@@ -42,13 +35,13 @@ final class Interruption {
         }
     }
 
-    /** The run is over; clears the thread's mark. */
+    /** Unregisters the calling thread and clears its interrupt status. */
     synchronized void over() {
         thread = null;
         boolean _ = Thread.interrupted();
     }
 
-    /** The run waits for this program now. */
+    /** Registers the child process that the operation is waiting for. */
     synchronized void waitsFor(ChildProcess program) {
         child = program;
         if (asked) {
@@ -56,12 +49,12 @@ final class Interruption {
         }
     }
 
-    /** It has ended. */
+    /** Unregisters the child process. */
     synchronized void waitsNoMore() {
         child = null;
     }
 
-    /** Whether somebody wanted the end. */
+    /** Returns whether an abort has been requested. */
     synchronized boolean isAsked() {
         return asked;
     }
@@ -70,7 +63,7 @@ final class Interruption {
         try {
             boolean _ = program.signal(forced ? ChildProcess.SIGKILL : ChildProcess.SIGTERM);
         } catch (SystemCallException refused) {
-            LOG.warn("cannot end process {}: {}", program.pid(), refused.getMessage());
+            LOG.warn("cannot signal process {}: {}", program.pid(), refused.getMessage());
         }
     }
 }

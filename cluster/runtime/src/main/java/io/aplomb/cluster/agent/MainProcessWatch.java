@@ -14,18 +14,12 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Notices the death of the main processes of resources, whatever their agents. After a start, and
- * after the first monitor that found a resource, two things tell which they are: what the agent
- * says (the main process of a unit; the pid file that a parameter names), and what runs with the
- * resource's marks in its environment ({@link MarkedProcesses}). After a death the monitors have
- * the last word, and after a good one the processes are looked for anew.
- */
+/** Detects the exit of the main processes of resources, for any agent. The processes are identified after a start, or after the first monitor that finds the resource active, from two sources: the agent (a unit's main process, or a PID file named by a parameter) and the resource's marker variables in process environments ({@link MarkedProcesses}). An exit only triggers the monitors, which decide whether the resource has failed. After a successful monitor, the processes are identified again. */
 final class MainProcessWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MainProcessWatch.class);
 
-    /** A parent that takes longer is stuck, and the monitor may as well look. */
+    /** Number of polls while waiting for the parent to reap a process. A parent that takes longer is assumed to hang. */
     private static final int PARENT_LOOKS = 6_000;
 
     private static final int SHORT_LOOKS = 5;
@@ -36,12 +30,10 @@ final class MainProcessWatch implements AutoCloseable {
     private final ExecutorListener listener;
     private final Consumer<String> died;
 
-    /** Resources whose processes are known, also where there are none. */
+    /** Resources whose processes have been identified, including those that have none. */
     private final Set<String> known = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param died told the resource, on the thread of the watch
-     */
+    /** Creates a watch. @param died receives the resource name, usually on the watcher thread */
     MainProcessWatch(
             AgentPlaces places,
             DeathWatch deaths,
@@ -53,7 +45,7 @@ final class MainProcessWatch implements AutoCloseable {
         this.died = died;
     }
 
-    /** An operation is about to begin. */
+    /** Stops watching a resource before an operation that may replace its processes. */
     void before(AgentCall call) {
         switch (call.operation()) {
             case "start", "stop", "promote", "demote", "migrate_from", "migrate_to" ->
@@ -62,7 +54,7 @@ final class MainProcessWatch implements AutoCloseable {
         }
     }
 
-    /** An operation has ended, and its result is told. */
+    /** Starts watching an active resource after an operation's result has been reported. */
     void after(Agent agent, AgentCall call, AgentAnswer answer) {
         switch (call.operation()) {
             case "start", "promote", "demote", "migrate_from", "monitor" -> {
@@ -105,7 +97,7 @@ final class MainProcessWatch implements AutoCloseable {
     private void follow(String resource, ProcessStatus seen) {
         try {
             ProcessDescriptor process = ProcessDescriptor.open(seen.pid());
-            // The number may have become another's since it was read.
+            // The PID may have been reused since it was read.
             if (ProcessTable.running(seen.pid()).filter(seen::isSame).isEmpty()) {
                 process.close();
                 ended(resource, seen.pid());
@@ -124,7 +116,7 @@ final class MainProcessWatch implements AutoCloseable {
             LOG.debug("process {}: {}", pid, refused.getMessage());
         }
         if (known.remove(resource)) {
-            LOG.info("{}: process {} has ended; looking at once", resource, pid);
+            LOG.info("{}: process {} has exited; running the monitors now", resource, pid);
             if (ProcessTable.status(pid).isEmpty()) {
                 died.accept(resource);
             } else {
@@ -133,11 +125,7 @@ final class MainProcessWatch implements AutoCloseable {
         }
     }
 
-    /**
-     * Until its parent has taken note, a dead process has its number, and an agent that asks by
-     * {@code kill -0} takes it for alive. That lasts for microseconds; where it lasts longer,
-     * monitors look before and after.
-     */
+    /** Waits for the parent to reap a dead process. Until then the PID stays in use, and an agent that tests it with {@code kill -0} considers it alive. This normally takes microseconds; if it takes longer, the monitors run both before and after the reaping. */
     private void awaitParent(String resource, int pid) {
         try {
             for (int look = 0; look < PARENT_LOOKS; look++) {

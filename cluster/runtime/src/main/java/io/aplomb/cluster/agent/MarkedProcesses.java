@@ -12,24 +12,20 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The processes of a resource, found by the marks in the environment that {@link OcfEnvironment}
- * gave their ancestor. Neither a double fork nor a session of its own hides one from that; only
- * what cleans its environment, as {@code su -} does, is not seen.
- */
+/** Finds the processes of a resource by the marker variables that they inherit from {@link OcfEnvironment}. This also finds processes that double-fork or start a new session. It misses only those that clear their environment, as {@code su -} does. */
 final class MarkedProcesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(MarkedProcesses.class);
 
     private MarkedProcesses() {}
 
-    /** Those of a resource of a node; reads /proc once through. */
+    /** Returns the processes of a resource on the given node, in one scan of /proc. */
     static Map<Integer, ProcessStatus> of(AgentPlaces places, String resource) {
         Step.Marked mark = OcfEnvironment.mark(places, resource);
         return with(mark.first(), mark.second());
     }
 
-    /** Those with both entries in their environment. */
+    /** Returns the processes whose environment contains both entries. */
     static Map<Integer, ProcessStatus> with(String first, String second) {
         Map<Integer, ProcessStatus> found = new HashMap<>();
         try {
@@ -40,17 +36,12 @@ final class MarkedProcesses {
                 }
             }
         } catch (IOException unreadable) {
-            LOG.warn("processes of {} are not known: {}", second, unreadable.getMessage());
+            LOG.warn("cannot list the processes of {}: {}", second, unreadable.getMessage());
         }
         return found;
     }
 
-    /**
-     * Those that no other of them started: the main processes of daemons, not their workers, which
-     * come and go.
-     *
-     * @param sessions whose processes do not count: programs under way
-     */
+    /** Returns the processes whose parent is not in the set. These are the main processes of daemons, as opposed to their short-lived workers. @param sessions the sessions to exclude, which are those of agent programs still running */
     static Set<Integer> roots(Map<Integer, ProcessStatus> all, Set<Integer> sessions) {
         return all.values().stream()
                 .filter(kin -> !sessions.contains(kin.session()))

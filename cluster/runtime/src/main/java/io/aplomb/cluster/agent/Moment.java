@@ -1,9 +1,4 @@
 package io.aplomb.cluster.agent;
 
-/**
- * A point of time, by two clocks.
- *
- * @param ms milliseconds of a clock that never jumps; only differences mean something
- * @param epochS seconds since 1970, for people and histories
- */
+/** A point in time according to both the monotonic clock and the wall clock. @param ms monotonic time in milliseconds; only differences are meaningful @param epochS seconds since the epoch, for display and operation histories */
 record Moment(long ms, long epochS) {}

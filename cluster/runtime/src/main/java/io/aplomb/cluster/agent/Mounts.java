@@ -11,11 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What is mounted ({@code /proc/self/mountinfo}, proc(5)), and who uses it.
- *
- * @param all in the order in which they were mounted
- */
+/** Immutable snapshot of the mount table ({@code /proc/self/mountinfo}, proc(5)). @param all the entries in mount order */
 record Mounts(List<Mount> all) {
 
     private static final int ID_FIELDS = 6;
@@ -25,7 +21,7 @@ record Mounts(List<Mount> all) {
         all = List.copyOf(all);
     }
 
-    /** One of them. */
+    /** One entry of the mount table. */
     record Mount(Path directory, String type, String source) {}
 
     static Mounts read() throws IOException {
@@ -36,7 +32,7 @@ record Mounts(List<Mount> all) {
         return new Mounts(mounts);
     }
 
-    /** Six fields, optional ones, a hyphen, type and source. */
+    /** Parses a line: six fixed fields, optional fields, a hyphen, the type and the source. */
     static Optional<Mount> parse(String line) {
         String[] fields = line.split(" ", -1);
         int hyphen = ID_FIELDS;
@@ -53,7 +49,7 @@ record Mounts(List<Mount> all) {
                         unescaped(fields[hyphen + 2])));
     }
 
-    /** Blanks and the like are written as three octal digits behind a backslash. */
+    /** Decodes escapes. The kernel writes spaces and similar characters as a backslash and three octal digits. */
     private static String unescaped(String field) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < field.length(); i++) {
@@ -68,21 +64,21 @@ record Mounts(List<Mount> all) {
         return out.toString();
     }
 
-    /** What is mounted on that directory; the uppermost of several. */
+    /** Returns the topmost mount on a directory. */
     Optional<Mount> at(Path directory) {
         return all.reversed().stream()
                 .filter(mount -> mount.directory().equals(directory.normalize()))
                 .findFirst();
     }
 
-    /** What is mounted on that directory and below it, in the order in which it was mounted. */
+    /** Returns the mounts on and below a directory, in mount order. */
     List<Mount> under(Path directory) {
         return all.stream()
                 .filter(mount -> mount.directory().startsWith(directory.normalize()))
                 .toList();
     }
 
-    /** The processes that have something of it open, or work in it. */
+    /** Returns the processes that have a file of the mount open or mapped, or have their working directory, root or executable on it. */
     static Set<Integer> users(Mount mount) throws IOException {
         Set<Integer> users = new HashSet<>();
         int self = Math.toIntExact(ProcessHandle.current().pid());

@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells neighbours where an address is now: once at once, and then some times more, for a frame may
- * get lost. From any thread; repetitions are sent by a thread of its own.
- */
+/** Sends gratuitous ARP or unsolicited neighbour advertisements after an address has moved. The first announcement is sent immediately. A background thread repeats it, because frames can be lost. <p>Thread-safe. */
 final class NeighbourNews implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NeighbourNews.class);
@@ -29,17 +26,12 @@ final class NeighbourNews implements Closeable {
     private final Map<IpAddress, Future<?>> repeated = new ConcurrentHashMap<>();
     private @Nullable FrameSocket socket;
 
-    /**
-     * Says that an address is at an interface, and says it again.
-     *
-     * @param count how often in all
-     * @param refresh whether it goes on for ever
-     */
+    /** Announces an address on an interface and schedules the repetitions. @param count the total number of announcements @param refresh whether to repeat indefinitely */
     void announce(IpAddress address, Link link, int count, long intervalMs, boolean refresh)
             throws SystemCallException {
         silence(address);
         if (link.mac().isEmpty() || count <= 0) {
-            return; // no neighbours by the link's nature, or none wanted
+            return; // the link type has no neighbours, or announcements are disabled
         }
         send(address, link);
         if (count > 1 || refresh) {
@@ -58,14 +50,14 @@ final class NeighbourNews implements Closeable {
         try {
             send(address, link);
         } catch (SystemCallException refused) {
-            LOG.warn("{} is not announced on {}: {}", address, link.name(), refused.getMessage());
+            LOG.warn("cannot announce {} on {}: {}", address, link.name(), refused.getMessage());
         }
         if (--left[0] <= 0 && !refresh) {
             silence(address);
         }
     }
 
-    /** Closing such a socket makes the kernel wait for milliseconds, so it stays open. */
+    /** Sends one announcement. The socket is kept open, because closing it blocks in the kernel for milliseconds. */
     private synchronized void send(IpAddress address, Link link) throws SystemCallException {
         FrameSocket open = socket;
         if (open == null) {
@@ -75,7 +67,7 @@ final class NeighbourNews implements Closeable {
         open.announce(link.index(), address, link.macBytes(), false);
     }
 
-    /** Says nothing more about an address. */
+    /** Cancels the pending announcements of an address. */
     void silence(IpAddress address) {
         Future<?> former = repeated.remove(address);
         if (former != null) {

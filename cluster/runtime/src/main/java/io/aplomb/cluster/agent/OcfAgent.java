@@ -17,7 +17,7 @@ final class OcfAgent implements Agent {
         this.places = places;
     }
 
-    /** The program of an agent; that it is there is another question. */
+    /** Returns the path of an agent's executable, without checking that it exists. */
     static Path program(AgentPlaces places, AgentName name) {
         String provider = name.provider() == null ? "heartbeat" : name.provider();
         return places.ocfRoot().resolve("resource.d").resolve(provider).resolve(name.type());

@@ -5,21 +5,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The environment of agents (OCF Resource Agent API 1.1, section 3.4), and what Debian's agents
- * read besides. Pure.
- *
- * <p>Nothing of this program's own environment reaches them but {@code HOME}, {@code USER} and
- * {@code LOGNAME}. Every process of a resource bears {@code APLOMB_STATE} and {@code
- * APLOMB_RESOURCE}, by which it is found again ({@link MarkedProcesses}).
- */
+/** Builds the environment of agents (OCF Resource Agent API 1.1, section 3.4), plus the further variables that Debian's agents read. <p>Agents inherit only {@code HOME}, {@code USER} and {@code LOGNAME} from this process. Every process of a resource carries {@code APLOMB_STATE} and {@code APLOMB_RESOURCE}, by which {@link MarkedProcesses} finds it. */
 final class OcfEnvironment {
 
     static final String EXIT_REASON_PREFIX = "ocf-exit-reason:";
     static final String STATE = "APLOMB_STATE";
     static final String RESOURCE = "APLOMB_RESOURCE";
 
-    /** Where an agent of resource-agents writes all it does, if its parameter trace_ra says so. */
+    /** Variable naming the file to which agents of the resource-agents package write their trace when trace_ra is set. */
     static final String TRACE_FILE = "OCF_TRACE_FILE";
 
     private static final String PARAMETER = "OCF_RESKEY_";
@@ -28,7 +21,7 @@ final class OcfEnvironment {
 
     private OcfEnvironment() {}
 
-    /** Of every program that is run for a resource, whatever its class. */
+    /** Returns the environment of every program run for a resource, regardless of agent class. */
     static Map<String, String> common(AgentPlaces places, String resource) {
         Map<String, String> environment = new TreeMap<>();
         for (String inherited : new String[] {"HOME", "USER", "LOGNAME"}) {
@@ -44,12 +37,12 @@ final class OcfEnvironment {
         return environment;
     }
 
-    /** What each process of a resource bears. */
+    /** Returns the environment entries that mark the processes of a resource. */
     static Step.Marked mark(AgentPlaces places, String resource) {
         return new Step.Marked(STATE + '=' + places.state(), RESOURCE + '=' + resource);
     }
 
-    /** Of an OCF agent. */
+    /** Returns the environment of an OCF agent. */
     static Map<String, String> of(AgentPlaces places, AgentCall call) {
         Map<String, String> environment = common(places, call.resource());
         environment.put("OCF_ROOT", places.ocfRoot().toString());
@@ -62,7 +55,8 @@ final class OcfEnvironment {
         if (provider != null) {
             environment.put("OCF_RESOURCE_PROVIDER", provider);
         }
-        // What they log without these goes to standard error, where it is kept with the result.
+        // No log destination is set, so agents log to standard error, which is kept with the
+        // result.
         environment.put("HA_debug", "0");
         environment.put("HA_RSCTMP", places.temporary().toString());
         environment.put("HA_VARRUN", places.run().toString());
@@ -77,10 +71,7 @@ final class OcfEnvironment {
         return environment;
     }
 
-    /**
-     * As Pacemaker: meta attributes with underscores for hyphens; OCF_CHECK_LEVEL as it is; the
-     * rest as it is behind the prefix.
-     */
+    /** Maps a parameter name to a variable name as Pacemaker does. OCF_CHECK_LEVEL and the trace file are unchanged. All others get the prefix, and hyphens in meta attributes become underscores. */
     private static String variable(String parameter) {
         if (parameter.equals(CHECK_LEVEL) || parameter.equals(TRACE_FILE)) {
             return parameter;

@@ -16,44 +16,45 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When which operation runs. Pure: inputs and the time in, effects out; not safe for several
- * threads.
+ * Decides when each operation runs. It is a pure state machine that takes inputs and the current
+ * time and returns effects. Not thread-safe.
  *
  * <pre>
- *  order --> waits for its start delay --> queue of its resource --> runs --> reported
- *                                               ^                      |
- *                                               +--- interval, jitter -+  (recurring)
+ *  request --> start delay --> queue of its resource --> running --> reported
+ *                                       ^                    |
+ *                                       +- interval, jitter -+  (recurring)
  * </pre>
  *
- * <p><b>One after the other.</b> Operations of a resource run in the order given, one at a time;
- * those of different resources side by side, up to a limit. Where more wait than may run, orders
- * come before repetitions, so that slow monitors do not hold up a stop.
+ * <p><b>Ordering.</b> The operations of one resource run one at a time, in submission order.
+ * Operations of different resources run concurrently, up to a limit. When the limit is reached, new
+ * requests take priority over repetitions, so that slow monitors cannot delay a stop.
  *
- * <p><b>Recurring operations.</b> One runs at once, then again when the interval after its end is
- * over, plus up to {@value #JITTER_PARTS}th of it: what was ordered together shall not run together
- * for ever. The first result is reported, then each that differs from the last reported one. An
- * order with the same operation and interval takes the place of the former, runs at once and
- * reports anew. Whatever changes the resource ends its recurring operations, as in Pacemaker: all
- * that runs once but monitor, notify and the questions to an agent about itself.
+ * <p><b>Recurring operations.</b> A recurring operation runs immediately and then one interval after
+ * the end of each run. A jitter of up to 1/{@value #JITTER_PARTS} of the interval spreads out
+ * operations that were submitted together. The first result is reported, and after that only changed
+ * results. A request with the same operation and interval replaces the previous one, runs immediately
+ * and reports its first result. As in Pacemaker, an operation that changes the resource cancels its
+ * recurring operations. That applies to every one-off operation except monitor, status, notify,
+ * meta-data and validate-all.
  *
- * <p><b>Stimulus.</b> When the process of a resource has died, its monitors run at once instead of
- * at the next interval, at most one a second.
+ * <p><b>Immediate monitors.</b> When a process of a resource exits, its monitors run immediately
+ * instead of at the next interval, at most once per second.
  *
- * <p><b>Limits.</b> A run that takes longer than its timeout is asked to end, and killed after
- * {@value #GRACE_MS} ms; one that was cancelled is killed at once.
+ * <p><b>Timeouts.</b> A run that exceeds its timeout is asked to terminate and is killed {@value
+ * #GRACE_MS} ms later. A cancelled run is killed immediately.
  */
 final class OperationSchedule {
 
-    /** A run that was asked to end is killed after so many milliseconds. */
+    /** Time between asking a run to terminate and killing it. */
     static final long GRACE_MS = 1_000;
 
-    /** Of orders without one, Pacemaker's default. */
+    /** Timeout for requests that specify none. This is Pacemaker's default. */
     static final long DEFAULT_TIMEOUT_MS = 20_000;
 
-    /** An interval is longer by less than this part of it. */
+    /** The jitter added to an interval is less than the interval divided by this number. */
     static final int JITTER_PARTS = 10;
 
-    /** A process that dies again and again shall not have monitors run without a pause. */
+    /** Minimum time between immediate monitors, so that a crash-looping process cannot make them run continuously. */
     static final long STIMULUS_GAP_MS = 1_000;
 
     private static final Set<String> CHANGE_NOTHING =
@@ -67,30 +68,26 @@ final class OperationSchedule {
     private long lastRun;
     private long lastTicket;
 
-    /**
-     * @param random a number below the one given and at least 0; asked with 1 and more
-     * @param limit so many run at once, at least 1
-     * @param firstCallId the number of the first order
-     */
+    /** Creates an empty schedule. @param random returns a number from 0 (inclusive) to its argument (exclusive), which is at least 1 @param limit the maximum number of concurrent runs, at least 1 @param firstCallId the call ID of the first request */
     OperationSchedule(LongUnaryOperator random, int limit, long firstCallId) {
         this.random = random;
         this.limit = limit;
         this.lastCallId = firstCallId - 1;
     }
 
-    /** What is done for one order. */
+    /** Scheduling state of one request. */
     private static final class Job {
         private final OperationOrder order;
         private final long callId;
 
-        /** When the next run is due; only of those that wait outside the queue. */
+        /** Time of the next run. Valid only while the job waits outside the queue. */
         private long dueMs;
 
         private long queuedMs;
         private long ticket;
         private Place place = Place.WAITS;
 
-        /** Runs once more as soon as this run is over. */
+        /** Whether to run again as soon as the current run finishes. */
         private boolean again;
 
         private @Nullable Outcome reported;
@@ -111,19 +108,19 @@ final class OperationSchedule {
     }
 
     private enum Place {
-        /** For its time. */
+        /** Waiting until it is due. */
         WAITS,
-        /** For others of its resource, or for room. */
+        /** Waiting for earlier operations of its resource, or for a free slot. */
         QUEUED,
         RUNS,
-        /** Runs, but nothing more shall come of it. */
+        /** Still running, but cancelled or replaced. */
         ENDING
     }
 
-    /** What makes one result differ from another. */
+    /** The parts of a result that determine whether it has changed. */
     private record Outcome(int rc, Status status, String exitReason) {}
 
-    /** All of one resource. */
+    /** The jobs of one resource. */
     private static final class Lane {
         private final Deque<Job> queue = new ArrayDeque<>();
         private final List<Job> waiting = new ArrayList<>();
@@ -150,7 +147,7 @@ final class OperationSchedule {
         private final Job job;
         private final Moment begun;
 
-        /** When the next step against it is due. */
+        /** Time at which the next timeout step (terminate, then kill) is due. */
         private long limitMs;
 
         private boolean timedOut;
@@ -169,7 +166,7 @@ final class OperationSchedule {
         return order.timeoutMs() > 0 ? order.timeoutMs() : DEFAULT_TIMEOUT_MS;
     }
 
-    /** Takes an order. */
+    /** Submits a request. */
     List<ScheduleEffect> submit(OperationOrder order, Moment now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         Lane lane = lanes.computeIfAbsent(order.resource(), _ -> new Lane());
@@ -191,7 +188,7 @@ final class OperationSchedule {
         return effects;
     }
 
-    /** The former is not reported any more: who gave the new order waits for that one. */
+    /** Drops the job that a new request replaces. Its result is not reported, because the submitter waits for that of the new request. */
     private static void replace(Lane lane, OperationOrder order) {
         lane.all()
                 .filter(former -> former.is(order.operation(), order.intervalMs()))
@@ -208,12 +205,7 @@ final class OperationSchedule {
                         });
     }
 
-    /**
-     * Ends a recurring operation, or an order that has not begun; {@link Status#CANCELLED} is
-     * reported once it is over.
-     *
-     * @return whether there was one
-     */
+    /** Cancels a recurring operation or a request that has not started. {@link Status#CANCELLED} is reported once it is no longer running. @return whether one was found */
     boolean cancel(
             String resource,
             String operation,
@@ -256,10 +248,7 @@ final class OperationSchedule {
 
     private static final Outcome CANCELLED = new Outcome(Ocf.UNKNOWN, Status.CANCELLED, "");
 
-    /**
-     * Has the recurring monitors of a resource run now: something has happened to it. One that runs
-     * already may have looked before, and runs once more.
-     */
+    /** Runs the recurring monitors of a resource now. A monitor that is already running may have missed the triggering event, so it runs once more. */
     List<ScheduleEffect> stimulate(String resource, Moment now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         Lane lane = lanes.get(resource);
@@ -286,12 +275,12 @@ final class OperationSchedule {
         return effects;
     }
 
-    /** Tells that a run is over. */
+    /** Records that a run has finished. */
     List<ScheduleEffect> finished(long run, AgentAnswer answer, Moment now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         Running running = runs.remove(run);
         if (running == null) {
-            throw new IllegalStateException("no run " + run);
+            throw new IllegalStateException("unknown run " + run);
         }
         Lane lane = running.lane;
         Job job = running.job;
@@ -349,7 +338,7 @@ final class OperationSchedule {
         return new Outcome(answer.rc(), answer.status(), answer.exitReason());
     }
 
-    /** Pacemaker's words for it. */
+    /** Returns Pacemaker's exit reason for a timeout. */
     static String tooLong(long timeoutMs) {
         return "Resource agent did not complete within "
                 + (timeoutMs % 1000 == 0 ? timeoutMs / 1000 + "s" : timeoutMs + "ms");
@@ -369,7 +358,7 @@ final class OperationSchedule {
                 epochS);
     }
 
-    /** Does what is due. */
+    /** Handles expired timeouts and starts the operations that are due. */
     List<ScheduleEffect> advance(Moment now) {
         List<ScheduleEffect> effects = new ArrayList<>();
         for (Running running : runs.values()) {
@@ -416,7 +405,7 @@ final class OperationSchedule {
         }
     }
 
-    /** Whose turn it is: orders before repetitions, then who came first. */
+    /** Returns the resource whose operation should start next: new requests before repetitions, then in arrival order. */
     private @Nullable Lane next() {
         Lane best = null;
         Job first = null;
@@ -442,9 +431,7 @@ final class OperationSchedule {
         }
     }
 
-    /**
-     * When {@link #advance} has something to do again, in milliseconds; the end of time for never.
-     */
+    /** Returns the time in milliseconds at which {@link #advance} next has work, or {@code Long.MAX_VALUE} if never. */
     long nextDueMs() {
         long next = Long.MAX_VALUE;
         for (Running running : runs.values()) {
@@ -458,18 +445,18 @@ final class OperationSchedule {
         return next;
     }
 
-    /** So many run at once from now on; those that run already run on. */
+    /** Sets the maximum number of concurrent runs. Runs in progress are not affected. */
     List<ScheduleEffect> limit(int most, Moment now) {
         limit = most;
         return advance(now);
     }
 
-    /** What runs now. */
+    /** Returns the requests that are currently running. */
     List<OperationOrder> running() {
         return runs.values().stream().map(running -> running.job.order).toList();
     }
 
-    /** What runs again and again. */
+    /** Returns the recurring requests. */
     List<OperationOrder> recurring() {
         return lanes.values().stream()
                 .flatMap(Lane::all)
@@ -478,7 +465,7 @@ final class OperationSchedule {
                 .toList();
     }
 
-    /** Whether nothing of a resource waits, is queued or runs, but repetitions that wait. */
+    /** Returns whether a resource has no queued or running operation. Jobs that are not yet due do not count. */
     boolean isIdle(String resource) {
         Lane lane = lanes.get(resource);
         return lane == null || (lane.running == null && lane.queue.isEmpty());

@@ -16,26 +16,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What agents leave in the background is buried as soon as it is dead: an agent that kills its
- * daemon and waits until {@code kill -0} fails waits for as long as the dead one keeps its number.
- *
- * <p>The machine's first process does so, unless it is a container's that knows no children but its
- * own. There this program adopts them. Not elsewhere, for they would stay when it is stopped
- * (SIGSTOP), and hold up the guard, which then has its resources stopped.
- *
- * <p>A dead child that this program did not start, in a session that is not its own, is an orphan
- * for certain. One in its own session may be a {@link Process} of Java, which takes note of its end
- * within moments: what is dead for long is an orphan too.
- *
- * <p>One for the process, as its children are; never ends.
- */
+/** Ensures that the background processes of agents are reaped promptly. An agent that kills its daemon and waits for {@code kill -0} to fail is blocked as long as the zombie exists. <p>PID 1 normally reaps them. This process adopts them only in containers whose PID 1 does not reap. It avoids doing so elsewhere: while suspended (SIGSTOP) it cannot reap, and the zombies would block the watchdog, which stops the resources in that situation. <p>A dead child that this program did not start and that belongs to another session is certainly an orphan. One in this session may be a Java {@link Process}, which the JVM reaps quickly, so it counts as an orphan only after it has been dead for a long time. <p>There is one instance per process, and it runs until the process exits. */
 final class Orphans {
     private static final Logger LOG = LoggerFactory.getLogger(Orphans.class);
 
     private static final long LONG_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** An orphan that dies, and its number. */
+    /** Shell command that creates a short-lived orphan and prints its PID. */
     private static final String ORPHAN = "sleep 0.01 >/dev/null 2>&1 & echo $!";
 
     private static final int LOOKS = 100;
@@ -49,7 +36,7 @@ final class Orphans {
     private final int self;
     private final int session;
 
-    /** The dead in this program's own session, and since when. */
+    /** Zombies in this process's own session, with the time at which each was first seen. */
     private Map<ProcessStatus, Long> doubtful = new HashMap<>();
 
     private Orphans(ProcessStatus self) {
@@ -57,21 +44,19 @@ final class Orphans {
         this.session = self.session();
     }
 
-    /**
-     * Has orphans buried by this program, once and for all, if nobody else does. Waits for 15 ms.
-     */
+    /** Makes this process reap orphans if no other process does. Only the first call has an effect; it takes about 15 ms. */
     static synchronized void seeTo() throws SystemCallException {
         if (seenTo) {
             return;
         }
         seenTo = true;
         if (!areBuried()) {
-            LOG.info("nobody buries orphans here: this program does");
+            LOG.info("PID 1 does not reap orphaned processes: this process adopts them");
             adopt();
         }
     }
 
-    /** From now on orphans among this program's descendants are its children. */
+    /** Makes this process the subreaper of its descendants and starts the reaper thread. */
     static void adopt() throws SystemCallException {
         int self = Math.toIntExact(ProcessHandle.current().pid());
         Orphans orphans = new Orphans(ProcessTable.status(self).orElseThrow());
@@ -79,7 +64,7 @@ final class Orphans {
         Thread _ = Thread.ofPlatform().name("agent-orphans").daemon().start(orphans::run);
     }
 
-    /** Whether an orphan that dies is gone within half a second. */
+    /** Returns whether a test orphan is reaped within half a second. */
     private static boolean areBuried() {
         try {
             Process mother = new ProcessBuilder("/bin/sh", "-c", ORPHAN).start();
@@ -96,12 +81,12 @@ final class Orphans {
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
         } catch (IOException | NumberFormatException untried) {
-            LOG.debug("whether orphans are buried is not known: {}", untried.getMessage());
+            LOG.debug("cannot determine whether orphaned processes are reaped: {}", untried.getMessage());
         }
         return false;
     }
 
-    /** Has the kernel forget a dead process, if it is an orphan that this program adopted. */
+    /** Reaps a dead process if it is an orphan that this process adopted. */
     static void forget(int pid) throws SystemCallException {
         if (!Children.own().contains(pid)) {
             boolean _ = Processes.forget(pid);
@@ -118,19 +103,20 @@ final class Orphans {
                 } else if (bury(dead.getAsInt())) {
                     pauseMs = SHORTEST_MS;
                 } else {
-                    // it is somebody's who buries it soon; until then it hides all others
+                    // Its owner will reap it soon. Until then it hides all other dead children
+                    // from the wait call.
                     Thread.sleep(pauseMs);
                     pauseMs = buryAll() ? SHORTEST_MS : Math.min(LONGEST_MS, 2 * pauseMs);
                 }
             }
         } catch (SystemCallException refused) {
-            LOG.error("orphans are no longer buried: {}", refused.getMessage());
+            LOG.error("orphaned processes are no longer reaped: {}", refused.getMessage());
         } catch (InterruptedException asked) {
-            LOG.debug("orphans are no longer buried");
+            LOG.debug("orphaned processes are no longer reaped");
         }
     }
 
-    /** Whether it is an orphan for certain, and buried. */
+    /** Reaps a process if it is certainly an orphan, and returns whether it did. */
     private boolean bury(int pid) throws SystemCallException {
         boolean foreign =
                 ProcessTable.status(pid)
@@ -142,7 +128,7 @@ final class Orphans {
         return Processes.forget(pid);
     }
 
-    /** Whether any was. */
+    /** Scans for dead children, reaps the orphans among them and returns whether any was reaped. */
     private boolean buryAll() throws SystemCallException {
         Set<ProcessStatus> dead = new HashSet<>();
         try {
@@ -152,7 +138,7 @@ final class Orphans {
                         .ifPresent(dead::add);
             }
         } catch (IOException unreadable) {
-            LOG.debug("processes are not known: {}", unreadable.getMessage());
+            LOG.debug("cannot list processes: {}", unreadable.getMessage());
         }
         boolean any = false;
         long nowNs = System.nanoTime();

@@ -6,22 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What agents printed last, for people who ask why. Bounded; safe for many threads. */
+/** Bounded history of recent agent output, kept for troubleshooting. Thread-safe. */
 final class Outputs {
 
-    /** So many runs are kept of a resource. */
+    /** Number of runs kept per resource. */
     private static final int RUNS = 8;
 
-    /** Of each of the two outputs of a run, its end. */
+    /** Number of trailing characters kept of each output stream. */
     private static final int CHARACTERS = 4_096;
 
-    /** Of so many resources; those that printed longest ago go first. */
+    /** Number of resources kept. The least recently used is evicted first. */
     private static final int RESOURCES = 1_000;
 
-    /** The least recently used first. */
+    /** In access order, least recently used first. */
     private final Map<String, Deque<PastRun>> kept = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Keeps what a run printed, if anything; and every failure. */
+    /** Records a run if it produced output or failed. */
     synchronized void keep(PastRun run) {
         boolean silent = run.output().isEmpty() && run.error().isEmpty();
         if (silent && run.rc() == Ocf.SUCCESS) {
@@ -30,7 +30,7 @@ final class Outputs {
         Deque<PastRun> runs = kept.computeIfAbsent(run.resource(), _ -> new ArrayDeque<>());
         PastRun last = runs.peekLast();
         if (last != null && last.saysTheSame(run)) {
-            runs.removeLast(); // a monitor that says the same each time does not push the rest out
+            runs.removeLast(); // a monitor with unchanging output must not evict the other runs
         }
         runs.add(run.shortened(CHARACTERS));
         if (runs.size() > RUNS) {
@@ -41,7 +41,7 @@ final class Outputs {
         }
     }
 
-    /** The last runs of a resource, the oldest first. */
+    /** Returns the most recent runs of a resource, oldest first. */
     synchronized List<PastRun> of(String resource) {
         Deque<PastRun> runs = kept.get(resource);
         return runs == null ? List.of() : List.copyOf(runs);

@@ -1,14 +1,6 @@
 package io.aplomb.cluster.agent;
 
-/**
- * A run of an operation that is over.
- *
- * @param rc exit code in the sense of {@link Ocf}
- * @param ranAtS when, in seconds since 1970
- * @param executedMs how long
- * @param output the end of its standard output
- * @param error the end of its standard error
- */
+/** Immutable record of a finished operation run. @param rc the exit code, as defined by {@link Ocf} @param ranAtS the time of the run in seconds since the epoch @param executedMs the duration @param output the tail of its standard output @param error the tail of its standard error */
 public record PastRun(
         String resource,
         String operation,

@@ -24,19 +24,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * {@code aplomb:Process}, and every agent of a {@link Foreground} program. It has a session of its
- * own, outlives this program, and is found again by its successor. A stop ends what it started,
- * too, whatever session that made for itself: {@link MarkedProcesses}.
- */
+/** Built-in agent for any {@link Foreground} program, including {@code aplomb:Process}. The program runs in its own session, survives the daemon and is found again after a daemon restart. A stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}). */
 final class ProcessAgent implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessAgent.class);
 
-    /** A log that is longer when the program starts is put aside. */
+    /** A log file larger than this is rotated when the program starts. */
     private static final long LOG_BYTES = 10 << 20;
 
-    /** Of a stop's timeout, this part is left for killing. */
+    /** The stop timeout divided by this number is reserved for killing. */
     private static final int KILL_PART = 4;
 
     private static final long KILL_MS = 2_000;
@@ -48,7 +44,7 @@ final class ProcessAgent implements Agent {
     private final DeathWatch deaths;
     private final Foreground program;
 
-    /** Those that this program has started, and how they ended; by resource. */
+    /** The children that this process started, by resource. The next field holds their exit reasons. */
     private final Map<String, ChildProcess> children = new ConcurrentHashMap<>();
 
     private final Map<String, String> ends = new ConcurrentHashMap<>();
@@ -88,7 +84,7 @@ final class ProcessAgent implements Agent {
         if (there.isEmpty()) {
             if (places.executable(wanted.words().getFirst()).isEmpty()) {
                 return AgentAnswer.of(
-                        Ocf.NOT_INSTALLED, wanted.words().getFirst() + " is not there");
+                        Ocf.NOT_INSTALLED, wanted.words().getFirst() + " does not exist");
             }
             program.prepare(call, wanted);
             launch(call, wanted, record);
@@ -129,7 +125,7 @@ final class ProcessAgent implements Agent {
         String _ = ends.remove(resource);
     }
 
-    /** Has the kernel forget a process that has ended and was started here; keeps how it did. */
+    /** Reaps the resource's child process if it has exited, and records the exit reason. */
     private synchronized void noteEnd(String resource) {
         ChildProcess child = children.get(resource);
         if (child == null) {
@@ -150,8 +146,8 @@ final class ProcessAgent implements Agent {
 
     private static String text(End end) {
         return switch (end) {
-            case End.Exited(int status) -> "it ended with exit status " + status;
-            case End.Signalled(int signal) -> "it was ended by signal " + signal;
+            case End.Exited(int status) -> "the process exited with status " + status;
+            case End.Signalled(int signal) -> "the process was terminated by signal " + signal;
         };
     }
 
@@ -192,7 +188,7 @@ final class ProcessAgent implements Agent {
         }
     }
 
-    /** Without a health command, it has to live for a moment; with one, to become healthy. */
+    /** Waits until the program is healthy. Without a health check, it only has to survive a short settling time. */
     private AgentAnswer awaitHealth(
             AgentCall call, ProcessParameters wanted, Interruption interruption)
             throws IOException, ProcessParameters.Refused, InterruptedException {
@@ -214,10 +210,10 @@ final class ProcessAgent implements Agent {
 
     private String howItEnded(AgentCall call) {
         noteEnd(call.resource());
-        return ends.getOrDefault(call.resource(), "it has ended");
+        return ends.getOrDefault(call.resource(), "the process has exited");
     }
 
-    /** Waits for the end of a process; true when it has ended. */
+    /** Waits for a process to exit, and returns false on timeout. */
     private static boolean awaitEnd(ProcessStatus process, long limitMs)
             throws SystemCallException, InterruptedException {
         if (Thread.interrupted()) {
@@ -264,17 +260,17 @@ final class ProcessAgent implements Agent {
             long patienceMs = call.timeoutMs() - call.timeoutMs() / KILL_PART;
             if (Processes.signal(main.get().pid(), signal)) {
                 boolean ended = awaitEnd(main.get(), patienceMs);
-                LOG.info("{}: {}", call.resource(), ended ? "ended" : "has to be killed");
+                LOG.info("{}: {}", call.resource(), ended ? "ended" : "did not exit in time, killing it");
             }
         }
         if (!killRest(call)) {
-            return AgentAnswer.of(Ocf.GENERIC_ERROR, "processes are left that cannot be killed");
+            return AgentAnswer.of(Ocf.GENERIC_ERROR, "some processes could not be killed");
         }
         record.delete();
         return AgentAnswer.of(Ocf.SUCCESS);
     }
 
-    /** Kills all it has started, until there is nothing left. */
+    /** Kills the remaining processes of the resource, and returns whether all are gone. */
     private boolean killRest(AgentCall call) throws IOException, InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MS);
         Map<Integer, ProcessStatus> left = MarkedProcesses.of(places, call.resource());

@@ -6,17 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * The parameters of {@code aplomb:Process}.
- *
- * @param words to run
- * @param health words whose exit status 0 means that it is well; empty for none
- * @param user empty for this program's own
- * @param group empty for the user's own
- * @param environment added to that of agents
- * @param log a file; empty for one in the state directory
- * @param pidFile which this program writes; empty for none
- */
+/** Parsed parameters of {@code aplomb:Process}. Immutable. @param words the command to run @param health a command whose exit status 0 means healthy, or empty for none @param user the user to run as, or empty for the daemon's user @param group the group to run as, or empty for the user's primary group @param environment variables added to the agent environment @param log the log file, or empty for one in the state directory @param pidFile a PID file for the agent to write, or empty for none */
 record ProcessParameters(
         List<String> words,
         List<String> health,
@@ -36,7 +26,7 @@ record ProcessParameters(
         environment = Map.copyOf(environment);
     }
 
-    /** The configuration is wrong. */
+    /** Thrown when the configuration is invalid. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -63,7 +53,7 @@ record ProcessParameters(
                 call.parameter("pidfile", ""));
     }
 
-    /** Whom it runs as; empty for this program's own user. */
+    /** Returns the user to run as, or an empty string for the daemon's user. */
     static String user(AgentCall call) throws Refused {
         String user = call.parameter("user", "");
         if (!user.isEmpty() && Accounts.user(user).isEmpty()) {
@@ -72,7 +62,7 @@ record ProcessParameters(
         return user;
     }
 
-    /** Entries NAME=value. */
+    /** Parses a list of NAME=value entries. */
     static Map<String, String> environment(String text) throws Refused {
         Map<String, String> environment = new LinkedHashMap<>();
         for (String entry : CommandWords.split(text)) {
@@ -85,17 +75,17 @@ record ProcessParameters(
         return environment;
     }
 
-    /** By which it is asked to end. */
+    /** Returns the number of the signal that asks the program to terminate. */
     static int stopSignal(AgentCall call) throws Refused {
         String name = call.parameter("stop_signal", "TERM").toUpperCase(Locale.ROOT);
         Integer signal = SIGNALS.get(name.startsWith("SIG") ? name.substring(3) : name);
         if (signal == null) {
-            throw new Refused("stop_signal: " + name + " is none of " + SIGNALS.keySet());
+            throw new Refused("stop_signal: " + name + " is not one of " + SIGNALS.keySet());
         }
         return signal;
     }
 
-    /** The number of the user's own group. */
+    /** Returns the ID of the user's primary group. */
     int userGroup() {
         return Accounts.user(user).map(Accounts.User::group).orElseThrow();
     }

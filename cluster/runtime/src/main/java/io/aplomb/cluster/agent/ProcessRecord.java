@@ -9,10 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Which process a resource is, in a file: two lines, its number and when it began. So a program
- * that was started by a predecessor of this one is found again, and never mistaken for another.
- */
+/** File that identifies a resource's process by two lines: its PID and its start time. It lets a restarted daemon find the process without confusing it with another that reuses the PID. */
 final class ProcessRecord {
 
     private final Path file;
@@ -25,7 +22,7 @@ final class ProcessRecord {
         return file;
     }
 
-    /** The process, if it runs. */
+    /** Returns the recorded process if it is still running. */
     Optional<ProcessStatus> running() {
         try {
             List<String> lines = Files.readAllLines(file);

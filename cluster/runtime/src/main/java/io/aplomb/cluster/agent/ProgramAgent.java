@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What agents that are programs have in common. */
+/** Shared code for agents that are external programs. */
 final class ProgramAgent {
 
-    /** Parameters by which agents say where a daemon keeps its number. */
+    /** Names of the parameters with which agents specify a daemon's PID file. */
     private static final List<String> PID_FILES = List.of("pid", "pidfile", "pid_file", "PIDFILE");
 
     private static final int LONGEST_NUMBER = 10;
@@ -30,7 +30,7 @@ final class ProgramAgent {
         return all;
     }
 
-    /** The numbers in the pid files that a call names. */
+    /** Returns the PIDs in the PID files that a call's parameters name. */
     static Set<Integer> pidFiles(AgentCall call) {
         Set<Integer> pids = new HashSet<>();
         for (String name : PID_FILES) {
@@ -51,7 +51,7 @@ final class ProgramAgent {
                 pids.add(Integer.parseInt(text));
             }
         } catch (IOException none) {
-            // It may write one later, or never.
+            // The daemon may write the file later, or never.
             return;
         }
     }

@@ -15,13 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs a program and keeps what it printed. It is over when the program itself has ended: what it
- * left behind may hold its output open. When its end was asked for, nothing of its group is left.
- */
+/** Runs a program and captures its output. The run ends when the program itself exits, even if its background processes keep the output open. If the run is aborted, the whole process group is killed. */
 final class ProgramRun {
 
-    /** Kept of each of the two outputs, the end of it; agents that print more mean a loop. */
+    /** Number of trailing bytes kept of each output stream. More output usually indicates a loop. */
     static final int KEPT_BYTES = 64 * 1024;
 
     private static final int READ_BYTES = 16 * 1024;
@@ -29,10 +26,10 @@ final class ProgramRun {
 
     private ProgramRun() {}
 
-    /** How it ended and what it printed. */
+    /** Exit status and output of a finished run. */
     record Ended(End end, Output output) {
 
-        /** The exit status; of a signal 128 and its number, as shells count. */
+        /** Returns the exit status or, as shells do, 128 plus the signal number. */
         int status() {
             return switch (end) {
                 case End.Exited(int status) -> status;
@@ -41,7 +38,7 @@ final class ProgramRun {
         }
     }
 
-    /** The end of an output. */
+    /** Buffer for the tail of an output stream. */
     private static final class Tail {
         private final int fd;
         private final int keptBytes;
@@ -52,7 +49,7 @@ final class ProgramRun {
             this.keptBytes = keptBytes;
         }
 
-        /** Reads what is there; false at the end. */
+        /** Reads the available data, and returns false at the end of the stream. */
         boolean read() throws SystemCallException {
             try {
                 byte[] more = Descriptors.read(fd, READ_BYTES);
@@ -85,12 +82,7 @@ final class ProgramRun {
         }
     }
 
-    /**
-     * Runs it and waits.
-     *
-     * @param keptBytes of each output
-     * @throws SystemCallException when it cannot be started
-     */
+    /** Runs a program and waits for it to exit. @param keptBytes the number of trailing bytes to keep of each output stream @throws SystemCallException if the program cannot be started */
     static Ended run(Command command, Interruption interruption, int keptBytes)
             throws SystemCallException {
         try (Poller poller = Poller.open();
@@ -113,7 +105,7 @@ final class ProgramRun {
         }
     }
 
-    /** Reads until it has ended. */
+    /** Reads the output until the program exits. */
     private static void follow(Poller poller, ChildProcess child, List<Tail> tails)
             throws SystemCallException {
         List<Tail> open = new ArrayList<>(tails);
@@ -133,7 +125,7 @@ final class ProgramRun {
         }
     }
 
-    /** Runs it; one that cannot be started or was killed is an answer, too. */
+    /** Runs a program as an agent. A failure to start it, or death by signal, is returned as a result too. */
     static AgentAnswer ask(Command command, Interruption interruption) {
         Ended ended;
         try {
@@ -141,12 +133,12 @@ final class ProgramRun {
         } catch (SystemCallException refused) {
             return switch (refused.errno()) {
                 case SystemCallException.ENOENT ->
-                        AgentAnswer.notInstalled(command.executable() + " is not there");
+                        AgentAnswer.notInstalled(command.executable() + " does not exist");
                 case EACCES ->
                         new AgentAnswer(
                                 Ocf.INSUFFICIENT_PRIVILEGES,
                                 Status.ERROR,
-                                command.executable() + " may not be run",
+                                command.executable() + " is not executable",
                                 Output.NONE);
                 default -> AgentAnswer.failed(String.valueOf(refused.getMessage()));
             };
@@ -167,7 +159,7 @@ final class ProgramRun {
         };
     }
 
-    /** The last line that begins with the prefix says why (OCF API 1.1, Pacemaker's way). */
+    /** Extracts the exit reason, which follows the last occurrence of the prefix (OCF API 1.1, as Pacemaker implements it). */
     static Optional<String> exitReason(String error) {
         int at = error.lastIndexOf(OcfEnvironment.EXIT_REASON_PREFIX);
         if (at < 0) {
@@ -178,6 +170,6 @@ final class ProgramRun {
         return Optional.of(line.substring(0, Math.min(line.length(), EXIT_REASON_CHARACTERS)));
     }
 
-    /** Pacemaker keeps as much. */
+    /** Maximum length of an exit reason, the same as in Pacemaker. */
     private static final int EXIT_REASON_CHARACTERS = 128;
 }

@@ -4,16 +4,12 @@ import io.aplomb.cluster.controller.AgentName;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Does once, on the loopback interface, what a takeover does: an address comes and goes, and a
- * program runs. The first time takes hundreds of milliseconds, for classes are loaded and system
- * calls are linked; a failover shall not be the first time.
- */
+/** Warms up the failover path by adding and removing an address on the loopback interface and running a program. This keeps class loading and the linking of system calls (hundreds of milliseconds) out of the first real failover. */
 final class Rehearsal {
 
     private static final AgentName ADDRESS = new AgentName("aplomb", null, "IPaddr2");
 
-    /** Nobody's address. */
+    /** Parameters with an otherwise unused loopback address. */
     private static final Map<String, String> STAGE =
             Map.of("ip", "127.187.0.1", "nic", "lo", "cidr_netmask", "32", "arp_count", "1");
 
@@ -21,7 +17,7 @@ final class Rehearsal {
 
     private Rehearsal() {}
 
-    /** Waits until it is done; what is not permitted here is not done, and no harm. */
+    /** Runs the warm-up synchronously. Steps that lack the necessary privileges fail harmlessly. */
     static void run(AgentPlaces places, NeighbourNews news) {
         AddressAgent agent = new AddressAgent(news);
         for (String operation : new String[] {"start", "monitor", "stop"}) {

@@ -5,14 +5,7 @@ import io.aplomb.cluster.watchdog.Step;
 import java.util.List;
 import java.util.Map;
 
-/**
- * How to be rid of a resource without this program: for the guard.
- *
- * @param removals addresses that go first of all
- * @param stop ways to stop it, tried in order until one succeeds
- * @param demote ways to demote it; empty where the agent knows none
- * @param processes what belongs to it, and is killed when there is no time for stopping in order
- */
+/** Immutable instructions with which the watchdog stops a resource without the daemon's help. @param removals the addresses to remove first @param stop the ways to stop the resource, tried in order until one succeeds @param demote the ways to demote it, or empty if the agent has none @param processes the resource's processes, which are killed if there is no time for an orderly stop */
 record Relief(
         List<Removal> removals, List<Step> stop, List<Step> demote, List<Step.Target> processes) {
 
@@ -23,12 +16,12 @@ record Relief(
         processes = List.copyOf(processes);
     }
 
-    /** Of something that no process belongs to. */
+    /** Creates a plan for a resource that has no processes. */
     Relief(List<Removal> removals, List<Step> stop, List<Step> demote) {
         this(removals, stop, demote, List.of());
     }
 
-    /** By one program. */
+    /** Creates a plan that stops the resource with a single command. */
     static Relief command(
             List<String> words,
             Map<String, String> environment,

@@ -8,18 +8,14 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The folder of agents' state files and pid files, where it is on a disk: emptied once after each
- * boot, as {@code /run} is by its nature. A number in a pid file of before belongs to any process
- * now.
- */
+/** Directory for agents' state files and PID files. If it is on disk, it is emptied once per boot to behave like {@code /run}, because a PID from a previous boot may now belong to any process. */
 final class RunFolder {
     private static final String MARK = ".boot";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private RunFolder() {}
 
-    /** That of a node; {@code /run} is left alone. */
+    /** Prepares a node's run directory. The system's {@code /run} is never emptied. */
     static void prepare(AgentPlaces places) throws IOException {
         Files.createDirectories(places.run());
         if (places.run().startsWith(places.state())) {
@@ -28,9 +24,7 @@ final class RunFolder {
         Files.createDirectories(places.temporary());
     }
 
-    /**
-     * @param boot another one after each boot
-     */
+    /** Empties a directory unless that was already done during this boot. @param boot the kernel's boot ID */
     static void emptyOnce(Path folder, String boot) throws IOException {
         Path mark = folder.resolve(MARK);
         if (Files.exists(mark) && Files.readString(mark).strip().equals(boot)) {
@@ -40,7 +34,7 @@ final class RunFolder {
         Path _ = Files.writeString(mark, boot + "\n");
     }
 
-    /** Links are removed, not followed. */
+    /** Visitor that deletes a directory's contents without following symbolic links. */
     private static final class Emptying extends SimpleFileVisitor<Path> {
         private final Path root;
 

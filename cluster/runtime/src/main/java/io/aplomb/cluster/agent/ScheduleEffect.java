@@ -3,23 +3,15 @@ package io.aplomb.cluster.agent;
 import io.aplomb.cluster.controller.OperationOrder;
 import io.aplomb.cluster.controller.OperationResult;
 
-/** What {@link OperationSchedule} asks for. */
+/** An action that {@link OperationSchedule} asks its caller to perform. */
 sealed interface ScheduleEffect {
 
-    /**
-     * Run an operation; its end is told by {@link OperationSchedule#finished}.
-     *
-     * @param run a number of its own
-     */
+    /** Starts an operation. The caller reports its completion through {@link OperationSchedule#finished}. @param run a unique ID for the run */
     record Begin(long run, OperationOrder order) implements ScheduleEffect {}
 
-    /**
-     * End a run; its end is told all the same.
-     *
-     * @param force whether it is to be killed, not asked
-     */
+    /** Aborts a run. The caller must still report its completion. @param force whether to kill it instead of asking it to terminate */
     record End(long run, boolean force) implements ScheduleEffect {}
 
-    /** Tell the cluster. */
+    /** Reports a result to the cluster. */
     record Report(OperationResult result) implements ScheduleEffect {}
 }

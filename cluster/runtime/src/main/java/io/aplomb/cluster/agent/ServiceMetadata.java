@@ -1,15 +1,11 @@
 package io.aplomb.cluster.agent;
 
-/** What is to be said of services, which have no parameters, in the XML of OCF. Pure. */
+/** Generates OCF metadata XML for services, which have no parameters. */
 final class ServiceMetadata {
 
     private ServiceMetadata() {}
 
-    /**
-     * The description of one, with Pacemaker's operations and times.
-     *
-     * @param kind {@code systemd unit}
-     */
+    /** Returns the metadata of a service, with Pacemaker's actions and timeouts. @param kind a description such as {@code systemd unit} */
     static String of(String name, String kind) {
         return """
         <?xml version="1.0"?>

@@ -4,10 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Agents of class {@code stonith}: starting one registers the device with this node's fencer, which
- * is not the same as using it.
- */
+/** Agents of class {@code stonith}. A start only registers the device with this node's fencer; it does not fence anything. */
 final class StonithAgent implements Agent {
 
     private final FenceRegistry devices;

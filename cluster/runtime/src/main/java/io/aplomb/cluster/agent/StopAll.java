@@ -12,10 +12,7 @@ import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stops resources: each once nothing that needs it is left, side by side where they do not need
- * each other. One that cannot be stopped holds up what it needs no longer than its own stop took.
- */
+/** Stops resources in dependency order: each stops once no remaining resource depends on it, and independent ones stop concurrently. A failed stop does not prevent the resource's dependencies from being stopped. */
 final class StopAll {
 
     private static final Logger LOG = LoggerFactory.getLogger(StopAll.class);
@@ -25,10 +22,10 @@ final class StopAll {
     private final CompletionService<Ended> ends;
     private final Stop stop;
 
-    /** How one is stopped. */
+    /** Action that stops one resource. */
     interface Stop {
 
-        /** Waits for its end; whether it succeeded. */
+        /** Stops a resource, waits for completion and returns whether it succeeded. */
         boolean of(Held held) throws InterruptedException;
     }
 
@@ -40,7 +37,7 @@ final class StopAll {
         this.stop = stop;
     }
 
-    /** Gives the names of those that could not be stopped. */
+    /** Stops all resources and returns the names of those that could not be stopped. */
     List<String> run() throws InterruptedException {
         List<String> failed = new ArrayList<>();
         while (!left.isEmpty()) {
@@ -56,7 +53,7 @@ final class StopAll {
                     failed.add(ended.held().call().resource());
                 }
             } catch (ExecutionException defect) {
-                LOG.error("a stop", defect.getCause());
+                LOG.error("internal error while stopping a resource", defect.getCause());
                 return left.stream().map(held -> held.call().resource()).toList();
             }
         }

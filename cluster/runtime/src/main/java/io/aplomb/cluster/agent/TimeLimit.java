@@ -2,7 +2,7 @@ package io.aplomb.cluster.agent;
 
 import java.util.concurrent.TimeUnit;
 
-/** Ends a run that takes too long: asks, then kills. Closing it ends the wait. */
+/** Timer that aborts a run on timeout, first asking it to terminate and then killing it. Closing it cancels the timer. */
 final class TimeLimit implements AutoCloseable {
 
     private final Thread thread;
@@ -24,7 +24,7 @@ final class TimeLimit implements AutoCloseable {
         }
     }
 
-    /** Whether it took too long. */
+    /** Returns whether the timeout has expired. */
     boolean isOver() {
         return over;
     }

@@ -10,21 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The directories of one instance of Tomcat. They are made from the home's configuration once; from
- * then on they are their owner's to change, but for the descriptor of the resource's application.
- */
+/** The directories of one Tomcat instance (CATALINA_BASE). They are initialized once from the configuration in CATALINA_HOME. After that the operator may change them; only the context descriptor of the resource's application is rewritten. */
 final class TomcatBase {
 
     private static final List<String> FOLDERS = List.of("conf", "logs", "temp", "webapps", "work");
 
     private TomcatBase() {}
 
-    /**
-     * Makes what is missing.
-     *
-     * @param user who has to be able to write there; empty for this program's own
-     */
+    /** Creates the missing directories and files. @param user the user that needs write access, or empty for the daemon's user */
     static void prepare(TomcatParameters wanted, String user) throws IOException {
         Path base = wanted.base();
         boolean isNew = !Files.exists(base.resolve("conf/server.xml"));
@@ -51,7 +44,7 @@ final class TomcatBase {
                 }
             }
         }
-        // Last of all: where it is, all is.
+        // Copied last, because its presence marks the base as complete.
         try (InputStream server = TomcatBase.class.getResourceAsStream("tomcat-server.xml")) {
             if (server == null) {
                 throw new IllegalStateException("tomcat-server.xml is missing");
@@ -64,11 +57,11 @@ final class TomcatBase {
         try {
             Path _ = Files.copy(file, copy);
         } catch (FileAlreadyExistsException kept) {
-            // Somebody has prepared the base, all but its server.xml.
+            // The operator has prepared the base, except for server.xml.
         }
     }
 
-    /** The application's context descriptor, whose name is its path. */
+    /** Writes the application's context descriptor, whose file name encodes the context path. */
     private static void describe(TomcatParameters wanted, Path war) throws IOException {
         String name = wanted.context().isEmpty() ? "ROOT" : wanted.context().replace('/', '#');
         Path folder = wanted.base().resolve("conf/Catalina/localhost");

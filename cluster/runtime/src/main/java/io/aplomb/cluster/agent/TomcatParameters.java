@@ -8,17 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The parameters of {@code aplomb:Tomcat}. Pure.
- *
- * @param home CATALINA_HOME, which instances share
- * @param base CATALINA_BASE, of this instance alone
- * @param address it listens on
- * @param war an application, as an archive or a directory; empty for those in {@code base/webapps}
- * @param context the path of that application; empty for all paths
- * @param health the path that is asked
- * @param javaOptions of the Java machine
- */
+/** Parsed parameters of {@code aplomb:Tomcat}. Immutable. @param home CATALINA_HOME, which instances share @param base CATALINA_BASE, which belongs to this instance @param address the listen address @param war the application as an archive or a directory, or empty to deploy those in {@code base/webapps} @param context the context path of that application, or empty for the root context @param health the path of the health check @param javaOptions the JVM options */
 record TomcatParameters(
         Path home,
         Path base,
@@ -31,10 +21,10 @@ record TomcatParameters(
     private static final int HIGHEST_PORT = 65_535;
     private static final String ALL_ADDRESSES = "0.0.0.0";
 
-    /** Where it listens. */
+    /** Listen address and port. */
     record Listener(String address, int port) {
 
-        /** An address that reaches it from this machine. */
+        /** Returns an address at which this machine can reach the listener. */
         String reachable() {
             return address.equals(ALL_ADDRESSES) ? "127.0.0.1" : address;
         }
@@ -76,7 +66,7 @@ record TomcatParameters(
         String text = call.parameter("port", "8080");
         int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         if (port < 1 || port > HIGHEST_PORT) {
-            throw new Refused("port: " + text + " is no number from 1 to " + HIGHEST_PORT);
+            throw new Refused("port: " + text + " is not a number from 1 to " + HIGHEST_PORT);
         }
         return port;
     }
@@ -84,18 +74,18 @@ record TomcatParameters(
     private static String health(AgentCall call) throws Refused {
         String path = call.parameter("health", "/");
         if (!path.startsWith("/") || path.chars().anyMatch(c -> c <= ' ')) {
-            throw new Refused("health: " + path + " is no path like /health");
+            throw new Refused("health: " + path + " is not a path such as /health");
         }
         return path;
     }
 
-    /** How {@code catalina.sh} is run in the place of a program. */
+    /** Returns the parameters that run {@code catalina.sh} as a foreground program. */
     ProcessParameters process(AgentCall call) throws Refused {
         TreeMap<String, String> environment = new TreeMap<>();
         environment.put("JAVA_HOME", call.parameter("java_home", System.getProperty("java.home")));
         environment.put("CATALINA_HOME", home.toString());
         environment.put("CATALINA_BASE", base.toString());
-        // The script evaluates it once more, as sh does.
+        // The script passes this through the shell's eval, so each option is quoted.
         environment.put(
                 "CATALINA_OPTS",
                 javaOptions.stream()

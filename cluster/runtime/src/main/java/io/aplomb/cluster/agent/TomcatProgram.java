@@ -6,10 +6,10 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-/** {@code aplomb:Tomcat}: one of several instances of a Tomcat; a page says whether it is well. */
+/** Foreground program of {@code aplomb:Tomcat}: one Tomcat instance, with an HTTP request as its health check. */
 record TomcatProgram(AgentPlaces places) implements Foreground {
 
-    /** A page that says how an application is does not take longer. */
+    /** Upper limit on the timeout of the health check. */
     private static final long ANSWER_LIMIT_MS = 10_000;
 
     private static final int BAD_REQUEST = 400;
@@ -32,7 +32,7 @@ record TomcatProgram(AgentPlaces places) implements Foreground {
             int status = ask(tomcat, (int) Math.min(ANSWER_LIMIT_MS, call.timeoutMs() / 2));
             return status < BAD_REQUEST
                     ? AgentAnswer.of(Ocf.SUCCESS)
-                    : notWell(tomcat.health() + " answers with status " + status);
+                    : notWell(tomcat.health() + " returned status " + status);
         } catch (IOException silence) {
             return notWell(String.valueOf(silence.getMessage()));
         } catch (ProcessParameters.Refused | URISyntaxException refused) {

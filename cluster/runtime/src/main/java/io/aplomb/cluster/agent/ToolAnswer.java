@@ -1,12 +1,6 @@
 package io.aplomb.cluster.agent;
 
-/**
- * What an agent's question to the cluster comes to.
- *
- * @param rc exit status, of Pacemaker's {@code crm_exit_t}
- * @param output lines for standard output
- * @param error lines for standard error
- */
+/** Result of a command that an agent ran against the cluster. @param rc the exit status, a value of Pacemaker's {@code crm_exit_t} @param output the lines for standard output @param error the lines for standard error */
 record ToolAnswer(int rc, String output, String error) {
 
     static final int OK = 0;
@@ -17,13 +11,13 @@ record ToolAnswer(int rc, String output, String error) {
     /** CRM_EX_USAGE. */
     static final int USAGE = 64;
 
-    /** CRM_EX_DISCONNECT: nobody there to ask. */
+    /** CRM_EX_DISCONNECT: the cluster cannot be reached. */
     static final int DISCONNECTED = 102;
 
     /** CRM_EX_NOSUCH. */
     static final int NO_SUCH = 105;
 
-    /** Not a question for here: the whole program knows more of them. */
+    /** The request is not handled here and must be passed to the main executable. */
     static final int ELSEWHERE = 250;
 
     static ToolAnswer said(String output) {

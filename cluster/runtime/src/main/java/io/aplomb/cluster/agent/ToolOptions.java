@@ -6,10 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of a command line, by their long names: {@code -n x}, {@code -nx}, {@code --name x},
- * {@code --name=x}. Pure.
- */
+/** Parsed options of a command line, indexed by long name. Accepts the forms {@code -n x}, {@code -nx}, {@code --name x} and {@code --name=x}. Immutable. */
 final class ToolOptions {
 
     private final Map<String, String> given;
@@ -18,13 +15,7 @@ final class ToolOptions {
         this.given = given;
     }
 
-    /**
-     * What a tool knows.
-     *
-     * @param longName without hyphens
-     * @param value whether one follows
-     * @param optional whether that may be left out
-     */
+    /** Definition of an option that a command supports. @param longName the long name without leading hyphens @param value whether the option takes a value @param optional whether that value may be omitted */
     record Known(char letter, String longName, boolean value, boolean optional) {
 
         static Known flag(char letter, String longName) {
@@ -40,7 +31,7 @@ final class ToolOptions {
         }
     }
 
-    /** Reads them; empty when there is one that nobody knows, or a word that is none. */
+    /** Parses arguments. Returns empty if an option is unknown, a required value is missing or an argument is not an option. */
     static Optional<ToolOptions> parse(List<String> words, List<Known> known) {
         Map<String, String> given = new HashMap<>();
         int at = 0;
@@ -58,7 +49,7 @@ final class ToolOptions {
                 option = find(known, one -> one.letter() == letter);
                 if (option != null && word.length() > 2) {
                     attached = word.substring(2);
-                    if (!option.value()) { // letters in one word
+                    if (!option.value()) { // combined short options, such as -Gq
                         words = splice(words, at, "-" + attached);
                         attached = null;
                     }
@@ -98,12 +89,12 @@ final class ToolOptions {
         return given.containsKey(longName);
     }
 
-    /** The value, where it is given and not empty. */
+    /** Returns the value of an option if it is present and not empty. */
     Optional<String> of(String longName) {
         return Optional.ofNullable(given.get(longName)).filter(value -> !value.isEmpty());
     }
 
-    /** The first of these that is given. */
+    /** Returns the value of the first of two options that is present. */
     Optional<String> of(String longName, String otherName) {
         return of(longName).or(() -> of(otherName));
     }

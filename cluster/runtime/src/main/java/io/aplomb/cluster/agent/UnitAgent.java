@@ -13,17 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Agents of class {@code systemd}: units, through systemctl(1). Starting and stopping wait for
- * systemd's job. While the cluster has a unit, an override keeps systemd from starting it again
- * after a failure, which is the cluster's to decide.
- */
+/** Agents of class {@code systemd}, which manage units through systemctl(1). Start and stop wait for the systemd job. While the cluster manages a unit, an override file disables systemd's automatic restart, because recovery is the cluster's decision. */
 final class UnitAgent implements Agent {
 
-    /** A unit on the way from one state to another is looked at again so soon. */
+    /** Polling interval while a unit is changing state. */
     private static final long LOOK_AGAIN_MS = 50;
 
-    /** A monitor waits for that no longer than this part of its timeout. */
+    /** A monitor waits for a state change for at most its timeout divided by this number. */
     private static final int PATIENCE_PART = 2;
 
     private static final String CONTROL_GROUPS = "/sys/fs/cgroup";
@@ -44,7 +40,7 @@ final class UnitAgent implements Agent {
         this.places = places;
     }
 
-    /** What systemd says of a unit (systemctl show). */
+    /** Unit properties as reported by {@code systemctl show}. */
     private record UnitState(Map<String, String> properties) {
 
         boolean known() {
@@ -64,12 +60,12 @@ final class UnitAgent implements Agent {
             return pid.isEmpty() ? 0 : Integer.parseInt(pid);
         }
 
-        /** Below the mount point; empty while nothing of it runs. */
+        /** Returns the cgroup path relative to the mount point, or an empty string if the unit has no processes. */
         String controlGroup() {
             return properties.getOrDefault("ControlGroup", "");
         }
 
-        /** Whether it is on the way; or its process has died and systemd has not seen that yet. */
+        /** Returns whether the unit is changing state, or its main process has died and systemd has not noticed yet. */
         boolean isMoving() {
             return switch (active()) {
                 case "activating" -> !sub().startsWith("auto-restart");
@@ -81,7 +77,7 @@ final class UnitAgent implements Agent {
 
         AgentAnswer answer() {
             if (!known()) {
-                return AgentAnswer.notInstalled("systemd knows no such unit");
+                return AgentAnswer.notInstalled("systemd has no such unit");
             }
             return switch (active()) {
                 case "active", "reloading", "refreshing", "activating" ->
@@ -102,7 +98,7 @@ final class UnitAgent implements Agent {
         }
     }
 
-    /** systemctl, or the unit's state, could not be had. */
+    /** Thrown when systemctl cannot be run or the unit's state cannot be read. */
     private static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
         private final transient AgentAnswer answer;
@@ -113,7 +109,7 @@ final class UnitAgent implements Agent {
         }
     }
 
-    /** {@code nginx} is {@code nginx.service}; a name that ends as one of a unit is that unit. */
+    /** Returns the unit name: {@code nginx} becomes {@code nginx.service}, and a name with a unit suffix is unchanged. */
     static String unit(String type) {
         return KINDS.stream().anyMatch(type::endsWith) ? type : type + ".service";
     }
@@ -152,7 +148,7 @@ final class UnitAgent implements Agent {
     private AgentAnswer start(AgentCall call, Interruption interruption)
             throws Refused, IOException, InterruptedException {
         if (!state(call, interruption).known()) {
-            return AgentAnswer.notInstalled("systemd knows no unit " + unit(call.agent().type()));
+            return AgentAnswer.notInstalled("systemd has no unit " + unit(call.agent().type()));
         }
         Path override = override(call);
         if (!Files.exists(override)) {
@@ -166,7 +162,7 @@ final class UnitAgent implements Agent {
         }
         AgentAnswer runs = monitor(call, interruption);
         return runs.rc() == Ocf.NOT_RUNNING
-                ? AgentAnswer.of(Ocf.GENERIC_ERROR, "it has ended at once; " + runs.exitReason())
+                ? AgentAnswer.of(Ocf.GENERIC_ERROR, "the unit stopped immediately after starting; " + runs.exitReason())
                 : runs;
     }
 
@@ -189,7 +185,7 @@ final class UnitAgent implements Agent {
                 .resolve(OVERRIDE_FILE);
     }
 
-    /** Has systemd do something with the unit, and waits until it is done. */
+    /** Runs a systemctl command on the unit and waits for it to complete. */
     private AgentAnswer systemctl(AgentCall call, Interruption interruption, String verb) {
         AgentAnswer answer = run(interruption, call, verb, unit(call.agent().type()));
         if (answer.status() != Status.DONE || answer.rc() == 0) {
@@ -211,7 +207,7 @@ final class UnitAgent implements Agent {
             String said = answer.output().error().lines().findFirst().orElse("").strip();
             throw new Refused(
                     AgentAnswer.failed(
-                            "systemd does not answer: "
+                            "cannot query systemd: "
                                     + (said.isEmpty() ? answer.exitReason() : said)));
         }
         Map<String, String> properties = new HashMap<>();
@@ -231,7 +227,7 @@ final class UnitAgent implements Agent {
     private AgentAnswer run(Interruption interruption, AgentCall call, String... words) {
         Optional<Path> program = places.program("systemctl");
         if (program.isEmpty()) {
-            return AgentAnswer.notInstalled("there is no systemctl");
+            return AgentAnswer.notInstalled("systemctl not found");
         }
         return ProgramRun.ask(
                 ProgramAgent.command(
@@ -239,7 +235,7 @@ final class UnitAgent implements Agent {
                 interruption);
     }
 
-    /** Whether systemd runs here and has the unit of a call. */
+    /** Returns whether systemd is running and has the call's unit. */
     boolean has(AgentCall call, Interruption interruption) {
         try {
             return places.program("systemctl").isPresent() && state(call, interruption).known();

@@ -1,7 +1,4 @@
-/**
- * The executor of operations on the resources of one node, and the agents it calls: OCF resource
- * agents, init scripts, systemd's units, fence devices, and those built in.
- */
+/** The executor that runs resource operations on one node, and the agents that it calls: OCF resource agents, init scripts, systemd units, fence devices and built-in agents. */
 @NullMarked
 package io.aplomb.cluster.agent;
 

@@ -9,27 +9,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * Words taken apart into options and the rest, for commands that know their options.
- *
- * @param words without the options
- * @param options by name with its dashes; empty for one without a value
- */
+/** Immutable command line split into options and operands, for commands with a fixed set of options. @param words the arguments that are not options @param options the option values by name, including dashes; an empty string for an option without a value */
 public record Arguments(List<String> words, Map<String, String> options) {
-    /** Keeps unmodifiable copies. */
+    /** Makes unmodifiable copies. */
     public Arguments {
         words = List.copyOf(words);
         options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
     }
 
-    /**
-     * Takes words apart. An option stands anywhere; {@code --name=value} and {@code --name value}
-     * are one.
-     *
-     * @param flags that have no value, or one behind {@code =} that may be missing
-     * @param valued that have one
-     * @throws CommandFailure for any other option
-     */
+    /** Parses a command line. Options may appear anywhere, and {@code --name=value} is equivalent to {@code --name value}. @param flags the options that take no value, or an optional one after {@code =} @param valued the options that require a value @throws CommandFailure for any other option */
     public static Arguments of(List<String> line, Set<String> flags, Set<String> valued)
             throws CommandFailure {
         List<String> words = new ArrayList<>();
@@ -58,20 +46,17 @@ public record Arguments(List<String> words, Map<String, String> options) {
         return new Arguments(words, options);
     }
 
-    /** Whether an option is there. */
+    /** Returns whether an option is present. */
     public boolean has(String name) {
         return options.containsKey(name);
     }
 
-    /** The value of an option. */
+    /** Returns the value of an option. */
     public Optional<String> value(String name) {
         return Optional.ofNullable(options.get(name));
     }
 
-    /**
-     * For how long {@code --wait} waits, in seconds; 0 without a limit of its own, empty where it
-     * is not there.
-     */
+    /** Returns the timeout of {@code --wait} in seconds: 0 if it has no value, or empty if the option is absent. */
     public OptionalLong waitSeconds() throws CommandFailure {
         String value = options.get("--wait");
         if (value == null) {

@@ -4,49 +4,29 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 
-/** What a command works on: the running cluster, or a file with its information base. */
+/** The target of a command: the running cluster or a CIB file. */
 public interface ClusterAccess {
 
-    /** Whether it is the running cluster. */
+    /** Returns whether the target is the running cluster. */
     boolean isLive();
 
-    /**
-     * The information base, configuration and status, with everything that was accepted before. Of
-     * a cluster without a majority it is what this node knows, and the person is warned: a change
-     * that is made on it is refused.
-     *
-     * @throws CommandFailure where there is none
-     */
+    /** Returns the CIB, with configuration and status, including every change accepted before this call. Without quorum, it returns this node's copy and warns the user; a change based on that copy is refused. @throws CommandFailure if no CIB is available */
     Element cib() throws CommandFailure, InterruptedException;
 
-    /**
-     * All that the cluster has agreed on, with what {@link #cib} is a part of.
-     *
-     * @throws CommandFailure where no node runs, or the base is a file
-     */
+    /** Returns the complete replicated state, of which {@link #cib} is a part. @throws CommandFailure if no node is running or the target is a file */
     ClusterState agreed() throws CommandFailure, InterruptedException;
 
-    /**
-     * Has the configuration replaced.
-     *
-     * @param base what the change was made on; refused where the configuration is another by now
-     * @param changed with the new configuration
-     * @param comment what was done, for the history
-     */
+    /** Replaces the configuration. @param base the CIB on which the change is based; nothing is stored if the configuration has changed since @param changed the CIB with the new configuration @param comment a description for the history */
     Stored store(Element base, Element changed, String comment)
             throws CommandFailure, InterruptedException;
 
-    /**
-     * This machine's node.
-     *
-     * @throws CommandFailure where none runs, or the base is a file
-     */
+    /** Returns this machine's node. @throws CommandFailure if no node is running or the target is a file */
     ClusterNode node() throws CommandFailure;
 
-    /** What came of storing. */
+    /** Result of storing a configuration. */
     enum Stored {
         DONE,
-        /** Somebody else was quicker: read again, and do it again. */
+        /** The configuration was changed concurrently. Read it again and retry. */
         OUTDATED
     }
 }

@@ -2,24 +2,21 @@ package io.aplomb.cluster.cli;
 
 import java.util.List;
 
-/** A command line that is not carried out. */
+/** Thrown when a command fails. It carries the exit code and the error output. */
 public final class CommandFailure extends Exception {
     private static final long serialVersionUID = 1;
 
     private final List<String> lines;
     private final int code;
 
-    /**
-     * @param code the exit code
-     * @param lines for standard error, as they are to be printed
-     */
+    /** Creates a failure. @param code the exit code @param lines the lines to print to standard error */
     public CommandFailure(int code, List<String> lines) {
         super(String.join("\n", lines));
         this.lines = List.copyOf(lines);
         this.code = code;
     }
 
-    /** One that ends with 1, as pcs says it. */
+    /** Returns a failure with exit code 1 in the style of pcs. Each reason gets the prefix {@code Error:} unless it is indented. */
     public static CommandFailure because(String... reasons) {
         return new CommandFailure(
                 1,
@@ -28,12 +25,12 @@ public final class CommandFailure extends Exception {
                         .toList());
     }
 
-    /** For standard error. */
+    /** Returns the lines for standard error. */
     public List<String> lines() {
         return lines;
     }
 
-    /** The exit code. */
+    /** Returns the exit code. */
     public int code() {
         return code;
     }

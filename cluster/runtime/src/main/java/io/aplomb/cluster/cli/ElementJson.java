@@ -5,14 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * An element as JSON: an object with its attributes, and for each name of children a list under
- * that name. {@code true}, {@code false} and whole numbers stand without quotes. Pure.
- */
+/** Converts an XML element to a JSON object with its attributes and, for each child name, an array of those children. {@code true}, {@code false} and non-negative integers are written without quotes. */
 public final class ElementJson {
     private ElementJson() {}
 
-    /** The text, ended by a newline. */
+    /** Returns the JSON text, ending with a newline. */
     public static String of(Element element) {
         StringBuilder out = new StringBuilder();
         write(element, 0, out);
@@ -55,7 +52,7 @@ public final class ElementJson {
         return text.matches("true|false|0|[1-9][0-9]{0,14}") ? text : string(text);
     }
 
-    /** A string in quotes (RFC 8259, section 7). */
+    /** Returns a quoted JSON string (RFC 8259, section 7). */
     public static String string(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {

@@ -12,14 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** A file of the caller's with an information base. */
+/** Command target backed by a CIB file on the client's side. */
 public final class FileCluster implements ClusterAccess {
     private final Caller caller;
     private final String path;
 
-    /**
-     * @param path as the caller wrote it
-     */
+    /** Creates a target. @param path the path as the user specified it */
     public FileCluster(Caller caller, String path) {
         this.caller = caller;
         this.path = path;
@@ -35,7 +33,7 @@ public final class FileCluster implements ClusterAccess {
         return read(caller, path);
     }
 
-    /** Reads an information base from a file. */
+    /** Reads a CIB from a file. */
     public static Element read(Caller caller, String path) throws CommandFailure {
         return parse(readText(caller, path), path);
     }
@@ -50,7 +48,7 @@ public final class FileCluster implements ClusterAccess {
         }
     }
 
-    /** The information base that a text is, in the form of today. */
+    /** Parses a CIB and upgrades it to the current schema. */
     public static Element parse(String text, String path) throws CommandFailure {
         Diagnostics diagnostics = new Diagnostics();
         Optional<Element> cib = CibReader.read(text, path, diagnostics);

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The running cluster, by this machine's node. */
+/** Command target backed by the running cluster, accessed through this machine's node. */
 public final class LiveCluster implements ClusterAccess {
-    /** A node answers long before; this only keeps a caller from waiting for ever. */
+    /** Safety timeout that prevents a client from waiting forever. A node normally responds much sooner. */
     private static final long LIMIT_S = 120;
 
     private final Supplier<Optional<ClusterNode>> node;
@@ -25,11 +25,7 @@ public final class LiveCluster implements ClusterAccess {
     private final InstantSource clock;
     private final Consumer<String> warnings;
 
-    /**
-     * @param node this machine's, where it runs
-     * @param author who gives the commands, for the history
-     * @param warnings for who gives them
-     */
+    /** Creates a target. @param node supplies this machine's node if it is running @param author the user who issues the commands, for the history @param warnings receives warnings for that user */
     public LiveCluster(
             Supplier<Optional<ClusterNode>> node,
             String author,
@@ -68,17 +64,15 @@ public final class LiveCluster implements ClusterAccess {
             return await(running.settled());
         } catch (CommandFailure _) {
             warnings.accept(
-                    "Warning: the cluster does not answer: this is what %s knows, others may have"
+                    ("Warning: the cluster does not respond: this is the state known to"
+ + " %s; other nodes may have")
                                     .formatted(running.self())
                             + " changed it");
             return running.state();
         }
     }
 
-    /**
-     * The same for a status, which says by itself whether there is a majority: it is what this node
-     * knows where there is none, without a warning.
-     */
+    /** Returns the current state, or this node's copy if there is no quorum. It does not warn, because status output already shows whether there is quorum. */
     public ClusterState state() throws CommandFailure, InterruptedException {
         ClusterNode running = node();
         try {
@@ -112,7 +106,7 @@ public final class LiveCluster implements ClusterAccess {
         };
     }
 
-    /** Has a command committed; a refusal is a failure. */
+    /** Commits a command and converts a refusal into a failure. */
     public static void submit(ClusterNode node, Command command)
             throws CommandFailure, InterruptedException {
         if (await(node.submit(command)) instanceof Reply.Refused refused) {
@@ -120,7 +114,7 @@ public final class LiveCluster implements ClusterAccess {
         }
     }
 
-    /** Waits for an answer of the node. */
+    /** Waits for a result from the node. */
     public static <T> T await(CompletableFuture<T> answer)
             throws CommandFailure, InterruptedException {
         try {
@@ -131,7 +125,7 @@ public final class LiveCluster implements ClusterAccess {
             }
             throw new IllegalStateException(failed.getCause());
         } catch (TimeoutException _) {
-            throw CommandFailure.because("the cluster did not answer in time");
+            throw CommandFailure.because("the cluster did not respond in time");
         }
     }
 }

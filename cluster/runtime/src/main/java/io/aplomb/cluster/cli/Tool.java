@@ -1,24 +1,18 @@
 package io.aplomb.cluster.cli;
 
-/** A program of the cluster's hands. */
+/** A cluster command-line program. */
 @FunctionalInterface
 public interface Tool {
-    /**
-     * Runs it.
-     *
-     * @return the exit code
-     * @throws CommandFailure with what is said on standard error instead
-     * @throws InterruptedException when the caller is gone
-     */
+    /** Runs the program. @return the exit code @throws CommandFailure with the output for standard error @throws InterruptedException if the client disconnects */
     int run(ToolCall call) throws CommandFailure, InterruptedException;
 
-    /** The same with failures told. */
+    /** Runs a program, prints any failure and returns the exit code. */
     static int carryOut(Tool tool, ToolCall call) throws InterruptedException {
         try {
             return tool.run(call);
         } catch (CommandFailure failure) {
             if (failure.code() == 0) {
-                // the answer to a question about the words, such as --help
+                // Not an error, but informational output such as that of --help.
                 failure.lines().forEach(line -> call.print(line + "\n"));
             } else {
                 call.warn(failure.lines());

@@ -3,20 +3,14 @@ package io.aplomb.cluster.cli;
 import io.aplomb.host.rpc.Caller;
 import java.util.List;
 
-/**
- * One program being run.
- *
- * @param caller who reads the output
- * @param words behind the program's name
- * @param cluster what it works on
- */
+/** One invocation of a program. @param caller the client that receives the output @param words the arguments after the program name @param cluster the target of the command */
 public record ToolCall(Caller caller, List<String> words, ClusterAccess cluster) {
-    /** Keeps a copy. */
+    /** Makes an immutable copy of the arguments. */
     public ToolCall {
         words = List.copyOf(words);
     }
 
-    /** Prints to standard output; the text has its own line ends. */
+    /** Prints text to standard output without appending a newline. */
     public void print(String text) {
         caller.out().print(text);
     }

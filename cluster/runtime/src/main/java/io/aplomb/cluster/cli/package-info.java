@@ -1,4 +1,4 @@
-/** What the programs of the cluster's hands have in common: who calls, and what they work on. */
+/** Shared types of the cluster command-line programs: the invocation, its target and its failures. */
 @NullMarked
 package io.aplomb.cluster.cli;
 

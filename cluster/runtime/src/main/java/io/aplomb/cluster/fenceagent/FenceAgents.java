@@ -15,30 +15,26 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The fence agents of this machine, run by their interface: parameters as lines {@code name=value}
- * on standard input, the answer as exit status, output and complaints (FenceAgentAPI of
- * ClusterLabs). Safe for many threads; each run blocks its own.
- */
+/** Runs the fence agents installed on this machine according to the ClusterLabs FenceAgentAPI. Parameters are passed as {@code name=value} lines on standard input; the result consists of the exit status, standard output and standard error. <p>Thread-safe. Each run blocks the calling thread. */
 public final class FenceAgents {
 
-    /** The status of an agent that is not there, as a shell has it. */
+    /** Exit status for a missing agent, as in a shell. */
     static final int NO_SUCH_PROGRAM = 127;
 
     private static final String PREFIX = "fence_";
 
-    /** Where distributions put them. */
+    /** The directories in which distributions install fence agents. */
     private static final List<Path> FOLDERS =
             List.of(Path.of("/usr/sbin"), Path.of("/usr/local/sbin"), Path.of("/sbin"));
 
-    /** By this the agents know that their caller keeps the time, and use no limits of their own. */
+    /** Environment of the agents. PCMK_service signals that the caller enforces the timeout, so the agents disable their own. */
     private static final Map<String, String> ENVIRONMENT =
             Map.of(
                     "PATH", "/usr/sbin:/usr/bin:/sbin:/bin",
                     "LC_ALL", "C",
                     "PCMK_service", "pacemaker-fenced");
 
-    /** More than any list of machines; what comes after it is not kept. */
+    /** Limit on captured output, large enough for any host list. The excess is discarded. */
     private static final int OUTPUT_BYTES = 1 << 20;
 
     private static final int REASON_CHARACTERS = 300;
@@ -46,19 +42,17 @@ public final class FenceAgents {
 
     private final List<Path> folders;
 
-    /**
-     * @param folders in which agents are looked for, in order
-     */
+    /** Creates an instance. @param folders the directories to search for agents, in order */
     public FenceAgents(List<Path> folders) {
         this.folders = List.copyOf(folders);
     }
 
-    /** Those of the distribution. */
+    /** Returns an instance that searches the distribution's directories. */
     public static FenceAgents ofThisMachine() {
         return new FenceAgents(FOLDERS);
     }
 
-    /** The names of all there are, in order. */
+    /** Returns the names of all installed agents, sorted. */
     public List<String> names() throws IOException {
         TreeSet<String> names = new TreeSet<>();
         for (Path folder : folders) {
@@ -75,12 +69,7 @@ public final class FenceAgents {
         return List.copyOf(names);
     }
 
-    /**
-     * Runs one and waits for its end.
-     *
-     * @param arguments without line ends: no parameter has one
-     * @param timeoutMs after which it and what it started are killed
-     */
+    /** Runs an agent and waits for it to exit. @param arguments the parameters, which must not contain line breaks @param timeoutMs the time after which the agent and its descendants are killed */
     public FenceAnswer run(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {
         Optional<Path> program = find(agent);
@@ -105,7 +94,7 @@ public final class FenceAgents {
         }
     }
 
-    /** A name is no path: nothing else than an agent is run. */
+    /** Looks up an agent by name. Paths are rejected, so that only fence agents can be run. */
     private Optional<Path> find(String agent) {
         if (!agent.startsWith(PREFIX) || agent.indexOf('/') >= 0) {
             return Optional.empty();
@@ -131,7 +120,7 @@ public final class FenceAgents {
                 kill(process);
             }
             int status = ended ? process.exitValue() : 1;
-            // What it started may hold its output open: that is not waited for.
+            // Background processes of the agent may keep its output open, so wait only briefly.
             String printed = now(output);
             String reason = status == 0 ? "" : reason(now(complaints));
             return new FenceAnswer(status, !ended, printed, reason);
@@ -164,7 +153,7 @@ public final class FenceAgents {
     private static String readAll(InputStream from) {
         try (from) {
             String text = new String(from.readNBytes(OUTPUT_BYTES), StandardCharsets.UTF_8);
-            // The rest is read, lest the agent waits for somebody to do so.
+            // Drain the rest, so that the agent does not block on a full pipe.
             long _ = from.transferTo(OutputStream.nullOutputStream());
             return text;
         } catch (IOException killed) {
@@ -176,12 +165,13 @@ public final class FenceAgents {
         try (OutputStream to = process.getOutputStream()) {
             to.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException ended) {
-            // An agent that does not read its parameters tells by its exit status what that means.
+            // The agent did not read its parameters. Its exit status shows whether that is an
+            // error.
             return;
         }
     }
 
-    /** The last lines of what it complained about, in one. */
+    /** Joins the last lines of standard error into a single line. */
     private static String reason(String complaints) {
         List<String> lines = new ArrayList<>();
         complaints.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(lines::add);

@@ -29,19 +29,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Fences nodes by the devices of the configuration. One thread decides ({@link FenceCore}); each
- * run of an agent has a virtual thread. Every method may be called from any thread and waits for
- * nothing.
- */
+/** Fences nodes with the configured devices. One thread runs the decision logic ({@link FenceCore}), and each agent run has its own virtual thread. <p>Thread-safe. Only {@link #close} blocks. */
 public final class Fencer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Fencer.class);
 
-    /** An agent that tells what it is asks nobody. */
+    /** Timeout for a metadata query, which does not contact the device. */
     private static final long METADATA_MS = 30_000;
 
-    /** Waited for the end of what is under way; more than a killed process takes. */
+    /** Shutdown timeout for work in progress. It exceeds the time that a killed process needs to exit. */
     private static final long LAST_MS = 5_000;
 
     private final String self;
@@ -55,13 +51,11 @@ public final class Fencer implements Closeable {
     private final Set<Thread> running = ConcurrentHashMap.newKeySet();
     private volatile List<FenceOrder> pending = List.of();
 
-    // Of the deciding thread.
+    // Confined to the decision thread.
     private final Map<Long, Thread> runs = new HashMap<>();
     private @Nullable Future<?> timer;
 
-    /**
-     * @param self the name of this node
-     */
+    /** Creates a fencer. @param self the name of this node */
     public Fencer(String self, FenceAgents agents, RandomGenerator chance) {
         this.self = self;
         this.agents = agents;
@@ -72,19 +66,12 @@ public final class Fencer implements Closeable {
                         Thread.ofPlatform().daemon().name("fencer").factory());
     }
 
-    /** From now on with that. What is under way goes on by what was before. */
+    /** Applies a new configuration. Requests in progress continue with the previous one. */
     public void configure(FenceConfiguration configuration) {
         input(new FenceInput.Configured(configuration));
     }
 
-    /**
-     * Fences a node.
-     *
-     * @param action off, reboot or on
-     * @param timeout for each action of a device that has no time of its own
-     * @param delay before the first device acts, beside its own; a negative one for none at all
-     * @return completed at the end, well or not, never with an exception; on the fencer's thread
-     */
+    /** Fences a node. @param action off, reboot or on @param timeout the timeout for each action of a device that has none of its own @param delay the delay before the first device acts, in addition to the device's own; a negative value disables all delays @return a future that the fencer's thread completes with the outcome, never exceptionally */
     public CompletableFuture<FencingRecord> fence(
             String target, String action, Duration timeout, Duration delay) {
         String id = Long.toString(numbers.incrementAndGet());
@@ -95,35 +82,27 @@ public final class Fencer implements Closeable {
         return done;
     }
 
-    /** A person says that a node is down for certain: who waits for its fencing goes on. */
+    /** Records an operator's confirmation that a node is down, which completes the pending requests to fence it. */
     public void confirm(String target) {
         input(new FenceInput.Confirmed(target));
     }
 
-    /** Orders that are under way. */
+    /** Returns the requests in progress. */
     public List<FenceOrder> pending() {
         return pending;
     }
 
-    /**
-     * A device runs here: these are its parameters, whatever this node knows of the configuration.
-     *
-     * @param agent such as {@code fence_ipmilan}
-     */
+    /** Registers a device that was started on this node. These parameters take precedence over this node's copy of the configuration. @param agent the fence agent, such as {@code fence_ipmilan} */
     public void register(String name, String agent, Map<String, String> parameters) {
         input(new FenceInput.Registered(new FenceDevice(name, agent, parameters, 0)));
     }
 
-    /** It is stopped here. By the configuration this node may use it on. */
+    /** Unregisters a device that was stopped on this node. The node may still use it if the configuration allows that. */
     public void unregister(String name) {
         input(new FenceInput.Unregistered(name));
     }
 
-    /**
-     * Asks a device whether it works.
-     *
-     * @return completed with what it said, never with an exception; cancelled when the fencer ends
-     */
+    /** Checks that a device works. @return a future that completes with the agent's result, never exceptionally, or is cancelled when the fencer closes */
     public CompletableFuture<FenceAnswer> monitor(String name, Duration timeout) {
         String id = Long.toString(numbers.incrementAndGet());
         CompletableFuture<FenceAnswer> done = new CompletableFuture<>();
@@ -190,7 +169,7 @@ public final class Fencer implements Closeable {
     }
 
     private void begin(FenceEffect.Run run) {
-        LOG.info("{}: {} by {}", run.device(), run.arguments().get("action"), run.agent());
+        LOG.info("{}: running {} with {}", run.device(), run.arguments().get("action"), run.agent());
         Thread agent = Thread.ofVirtual().name(run.agent()).unstarted(() -> run(run));
         runs.put(run.run(), agent);
         running.add(agent);
@@ -206,14 +185,14 @@ public final class Fencer implements Closeable {
                         take(new FenceInput.Ended(run.run(), answer));
                     });
         } catch (InterruptedException | RejectedExecutionException aborted) {
-            // Nobody waits for it any more.
+            // The result is no longer needed.
             return;
         } finally {
             running.remove(Thread.currentThread());
         }
     }
 
-    /** Who waits for an agent gets an answer whatever happens. */
+    /** Runs an agent and converts any unexpected exception into a result, so that the requester always gets one. */
     private FenceAnswer ask(String agent, Map<String, String> arguments, long timeoutMs)
             throws InterruptedException {
         try {
@@ -257,7 +236,7 @@ public final class Fencer implements Closeable {
                         System.currentTimeMillis(),
                         finished.reason());
         if (record.succeeded()) {
-            LOG.info("{} of {} by {}", record.action(), record.target(), record.device());
+            LOG.info("{} of {} succeeded using {}", record.action(), record.target(), record.device());
         } else {
             LOG.error("{} of {} failed: {}", record.action(), record.target(), record.detail());
         }
@@ -267,7 +246,7 @@ public final class Fencer implements Closeable {
         }
     }
 
-    /** Ends; agents that run are killed, and who waits is told nothing more. */
+    /** Stops the fencer, kills the running agents and cancels the pending futures. */
     @Override
     public void close() {
         thread.shutdown();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
-/** The fencer, for the executor of operations: starting a device makes it known and looks at it. */
+/** Adapter from the executor's {@link FenceRegistry} to the {@link Fencer}. Starting a device registers it and then monitors it. Thread-safe. */
 public final class FencerRegistry implements FenceRegistry {
 
     private static final int SUCCESS = 0;
@@ -58,7 +58,7 @@ public final class FencerRegistry implements FenceRegistry {
         try {
             return answer(question.get());
         } catch (CancellationException | ExecutionException ended) {
-            return AgentAnswer.failed("the fencer has ended");
+            return AgentAnswer.failed("the fencer has stopped");
         }
     }
 

@@ -1,7 +1,4 @@
-/**
- * Fence devices: runs the agents that switch machines off, as {@code io.aplomb.cluster.fence}
- * decides.
- */
+/** Fence devices: runs the agents that power off machines, as decided by {@code io.aplomb.cluster.fence}. */
 @NullMarked
 package io.aplomb.cluster.fenceagent;
 

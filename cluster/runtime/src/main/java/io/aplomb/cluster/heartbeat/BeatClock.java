@@ -2,13 +2,13 @@ package io.aplomb.cluster.heartbeat;
 
 import java.util.concurrent.TimeUnit;
 
-/** The beats of one connection: which were heard, how long they take. Pure. */
+/** Tracks the heartbeats of one connection: their sequence numbers and round-trip time. Does no I/O. Not thread-safe. */
 final class BeatClock {
 
-    /** Beats whose sending is remembered; a link is lost long before the other end echoes older. */
+    /** Number of send times kept. A link is declared lost long before the peer could echo an older heartbeat. */
     private static final int REMEMBERED = 256;
 
-    /** New round trips weigh that little in the mean (RFC 6298, 2). */
+    /** A new round-trip sample has a weight of 1 divided by this number (RFC 6298, 2). */
     private static final int SMOOTHING = 8;
 
     private static final long UNKNOWN = -1;
@@ -26,12 +26,12 @@ final class BeatClock {
         this.heardNs = nowNs;
     }
 
-    /** Beats come this often from now on. */
+    /** Changes the expected heartbeat interval. */
     void become(long nextBeatNs) {
         beatNs = nextBeatNs;
     }
 
-    /** The next beat to send. */
+    /** Returns the next heartbeat to send. */
     Frame.Beat next(boolean ready, long tick, long expected, byte[] payload, long nowNs) {
         sequence++;
         sentNs[place(sequence)] = nowNs;
@@ -39,19 +39,13 @@ final class BeatClock {
         return new Frame.Beat(ready, sequence, heardSequence, (int) ageUs, tick, expected, payload);
     }
 
-    /**
-     * Takes a beat.
-     *
-     * @return when the newest of our beats was sent that the other end has heard; {@link
-     *     Long#MIN_VALUE} when that is not known
-     * @throws LinkProtocolException when it echoes what was never sent, or comes out of order
-     */
+    /** Processes a received heartbeat. @return the send time of our latest heartbeat that the peer has received, or {@link Long#MIN_VALUE} if unknown @throws LinkProtocolException if it is out of sequence or echoes a heartbeat that was never sent */
     long heard(Frame.Beat beat, long nowNs) throws LinkProtocolException {
         if (beat.sequence() != heardSequence + 1) {
-            throw new LinkProtocolException("beat " + beat.sequence() + " after " + heardSequence);
+            throw new LinkProtocolException("heartbeat " + beat.sequence() + " after " + heardSequence);
         }
         if (beat.echo() < 0 || beat.echo() > sequence || beat.echoAgeUs() < 0) {
-            throw new LinkProtocolException("an echo of beat " + beat.echo() + " of " + sequence);
+            throw new LinkProtocolException("echo of heartbeat " + beat.echo() + ", but the last one sent is " + sequence);
         }
         if (nowNs - heardNs > 2 * beatNs) {
             late++;
@@ -76,12 +70,12 @@ final class BeatClock {
                 roundTripNs == UNKNOWN ? sample : roundTripNs + (sample - roundTripNs) / SMOOTHING;
     }
 
-    /** Mean time there and back, in nanoseconds; -1 before the first. */
+    /** Returns the smoothed round-trip time, or -1 before the first sample. */
     long roundTripNs() {
         return roundTripNs;
     }
 
-    /** How many beats came more than one beat late: lost on the way and sent again, or held up. */
+    /** Returns the number of heartbeats that arrived more than one interval late, because of retransmission or delay. */
     long late() {
         return late;
     }

@@ -1,16 +1,12 @@
 package io.aplomb.cluster.heartbeat;
 
-/**
- * Some octets that ride on the beats between nodes that are up to each other: leases. Both calls
- * come on the detector's thread and may not block. Octets may be lost with their beat, or not
- * arrive when a newer beat is there; they never arrive twice or after newer ones.
- */
+/** Source and sink for the few bytes, used for leases, that are piggybacked on the heartbeats between nodes that consider each other up. Both methods run on the detector thread and must not block. <p>A payload may be lost with its heartbeat or superseded by a newer one. It is never delivered twice or after a newer one. */
 public interface BeatPayload {
 
-    /** Most octets on one beat. */
+    /** Maximum payload size. */
     int MAX_BYTES = 64;
 
-    /** No octets. */
+    /** Sends no payload and ignores incoming ones. */
     BeatPayload NONE =
             new BeatPayload() {
                 @Override
@@ -22,9 +18,9 @@ public interface BeatPayload {
                 public void incoming(String peer, byte[] bytes) {}
             };
 
-    /** What goes with the next beat to a node; at most {@link #MAX_BYTES}, may be empty. */
+    /** Returns the payload for the next heartbeat to a node: at most {@link #MAX_BYTES}, possibly empty. */
     byte[] outgoing(String peer);
 
-    /** What came with a beat of a node; never empty. */
+    /** Receives the payload of a heartbeat from a node. It is never empty. */
     void incoming(String peer, byte[] bytes);
 }

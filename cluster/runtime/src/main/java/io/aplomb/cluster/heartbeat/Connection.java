@@ -13,56 +13,56 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection with another node, or with somebody who has yet to prove that he is one. Of the
- * detector's thread.
+ * A connection to another node, or to a peer that has not authenticated yet. Confined to the
+ * detector thread.
  *
  * <pre>
- *  dialled:   CONNECTING -> HANDSHAKING -> GREETING -> OPEN -> CLOSED
- *  knocking:  CONNECTING -> CLOSED
+ *  outgoing:  CONNECTING -> HANDSHAKING -> GREETING -> OPEN -> CLOSED
+ *  probe:     CONNECTING -> CLOSED
  *  accepted:                HANDSHAKING -> GREETING -> OPEN -> CLOSED
  * </pre>
  */
 final class Connection {
 
-    /** How far it is. */
+    /** State of the connection. */
     enum Stage {
-        /** TCP connects. */
+        /** The TCP connection is being established. */
         CONNECTING,
-        /** TLS shakes hands: until then the other end is a stranger. */
+        /** The TLS handshake is in progress, so the peer is not yet authenticated. */
         HANDSHAKING,
-        /** The other end is known, its greeting is awaited. */
+        /** The peer is authenticated, and its hello frame is awaited. */
         GREETING,
-        /** Beats and messages go. */
+        /** Heartbeats and messages are exchanged. */
         OPEN,
-        /** Over. */
+        /** The connection is closed. */
         CLOSED
     }
 
-    /** What a connection tells. */
+    /** Callbacks for the events of a connection. */
     interface Owner {
-        /** TCP is there: TLS is to begin, or with null nothing more. */
+        /** Called when TCP has connected. Returns the TLS channel to start, or null to close the connection. */
         @Nullable TlsChannel connected(Connection connection);
 
-        /** Whether the other end, which has proved who it is, may stay. */
+        /** Returns whether the authenticated peer is accepted. */
         boolean identified(Connection connection, NodeSubject subject);
 
-        /** What to say first. */
+        /** Returns the hello frame to send. */
         Frame.Hello greeting(Connection connection);
 
-        /** A frame came; the first is a greeting. */
+        /** Called for each received frame. The first one is a hello. */
         void received(Connection connection, Frame frame) throws IOException;
 
-        /** It is over. Called once, but not when {@link Connection#close} ended it. */
+        /** Called once when the connection ends, unless {@link Connection#close} ended it. */
         void ended(Connection connection, End why, IOException cause);
     }
 
-    /** How it ended. */
+    /** Reason why a connection ended. */
     enum End {
-        /** Nobody listens at the other end. */
+        /** No process is listening at the remote address. */
         REFUSED,
-        /** Closed or reset from outside, or not possible. */
+        /** The connection was closed or reset remotely, or could not be established. */
         CLOSED,
-        /** What came is not TLS with a certificate of the cluster, or not our protocol. */
+        /** The peer did not use TLS with a cluster certificate, or violated the protocol. */
         GARBLED
     }
 
@@ -80,11 +80,7 @@ final class Connection {
     private @Nullable BeatClock beats;
     private long deadlineNs;
 
-    /**
-     * @param key not yet of anything; will be attached to this
-     * @param dialled whether it is our own, under way
-     * @param scratch for frames on their way out, shared by all
-     */
+    /** Creates a connection. @param key a selection key without attachment, to which this connection attaches itself @param dialled whether this is an outgoing connection that is still connecting @param scratch a buffer for outgoing frames, shared by all connections */
     Connection(Owner owner, SelectionKey key, boolean dialled, ByteBuffer scratch, long bornNs) {
         this.owner = owner;
         this.key = key;
@@ -97,7 +93,7 @@ final class Connection {
         key.interestOps(dialled ? SelectionKey.OP_CONNECT : SelectionKey.OP_READ);
     }
 
-    /** Whether it has once come to beats and messages. */
+    /** Returns whether the connection has ever reached the open state. */
     boolean isOpened() {
         return beats != null;
     }
@@ -122,7 +118,7 @@ final class Connection {
         return deadlineNs;
     }
 
-    /** When it must have come to its next stage. */
+    /** Sets the deadline for reaching the next stage. */
     void due(long atNs) {
         deadlineNs = atNs;
     }
@@ -135,17 +131,17 @@ final class Connection {
         return link;
     }
 
-    /** Says whose it is, and which of the links. */
+    /** Assigns the connection to a peer and a link number. */
     void belongs(LivePeer to, int number) {
         peer = to;
         link = number;
     }
 
     BeatClock beats() {
-        return Check.present(beats, "a beat before the greeting");
+        return Check.present(beats, "heartbeat before the hello frame");
     }
 
-    /** TLS begins, on a connection that was accepted. */
+    /** Starts TLS on an accepted connection. */
     void begin(TlsChannel channel) {
         guarded(
                 () -> {
@@ -155,14 +151,14 @@ final class Connection {
                 });
     }
 
-    /** The greeting of the other end is accepted. */
+    /** Opens the connection after the peer's hello has been accepted. */
     void open(BeatClock clock) {
-        Check.state(stage == Stage.GREETING, "opened when " + stage);
+        Check.state(stage == Stage.GREETING, "cannot open in stage " + stage);
         beats = clock;
         stage = Stage.OPEN;
     }
 
-    /** The kernel has something to say. */
+    /** Handles the readiness events of the selection key. */
     void ready() {
         guarded(
                 () -> {
@@ -185,7 +181,7 @@ final class Connection {
                 });
     }
 
-    /** Goes on after a step of the handshake that another thread did. */
+    /** Continues after another thread has completed a handshake task. */
     void resume() {
         guarded(
                 () -> {
@@ -209,7 +205,7 @@ final class Connection {
         advance();
     }
 
-    /** After anything that may have finished the handshake or filled the way out. */
+    /** Updates the stage and interest set after anything that may have completed the handshake or filled the send buffer. */
     private void advance() throws IOException {
         if (stage == Stage.HANDSHAKING && tls != null && tls.isHandshaken()) {
             if (!owner.identified(this, subject(tls))) {
@@ -242,16 +238,12 @@ final class Connection {
         }
     }
 
-    /** Whether a frame can be sent now without waiting behind others. */
+    /** Returns whether a frame can be sent now without queuing behind others. */
     boolean isFree() {
         return stage == Stage.OPEN && tls != null && !tls.isPending();
     }
 
-    /**
-     * Sends a frame; a beat is left out when there is no room for it.
-     *
-     * @return whether it was sent
-     */
+    /** Sends a frame, or drops it if the send buffer is full. @return whether the frame was sent */
     boolean send(Frame frame) {
         TlsChannel secured = tls;
         if (stage == Stage.CLOSED || secured == null || !secured.hasRoom()) {
@@ -278,7 +270,7 @@ final class Connection {
         }
     }
 
-    /** Says the end of TLS as far as possible, and closes. */
+    /** Sends the TLS close notification if possible, then closes the connection. */
     void finish() {
         if (stage == Stage.OPEN && tls != null) {
             boolean _ = tls.sayEnd();
@@ -286,14 +278,14 @@ final class Connection {
         close();
     }
 
-    /** Closes without a word; the owner is not told. */
+    /** Closes the connection without notifying the peer or the owner. */
     void close() {
         stage = Stage.CLOSED;
         key.cancel();
         try {
             channel.close();
         } catch (IOException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // The descriptor is released even if close(2) fails.
             return;
         }
     }
@@ -328,17 +320,17 @@ final class Connection {
         }
     }
 
-    /** A reset reads as a refusal, but then somebody was there. */
+    /** Maps the reason for an established connection. A reset may look like a refusal, but the peer was listening. */
     private static End later(End why) {
         return why == End.REFUSED ? End.CLOSED : why;
     }
 
-    /** The other end has closed. */
+    /** Signals that the peer closed the connection. */
     private static final class ConnectionClosed extends IOException {
         private static final long serialVersionUID = 1;
 
         ConnectionClosed() {
-            super("closed by the other end");
+            super("closed by the peer");
         }
     }
 }

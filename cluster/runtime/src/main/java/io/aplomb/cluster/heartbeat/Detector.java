@@ -24,21 +24,18 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The thread of the links: brings what the kernel tells and the time to the peers' decisions, and
- * does what these ask for. Nothing on it waits but for the kernel.
- */
+/** Event loop of the links. It feeds socket events and time into each peer's failure detector and applies the resulting effects. It blocks only in the selector. */
 final class Detector implements Connection.Owner {
 
-    /** Enough for all links of a large cluster to begin at once. */
+    /** Limit on unauthenticated connections, high enough for all links of a large cluster to connect at once. */
     private static final int MOST_STRANGERS = 128;
 
-    /** Octets in the kernel that a beat may have to wait behind. */
+    /** Send buffer size, which bounds the data that a heartbeat may queue behind. */
     private static final int SEND_BUFFER_BYTES = 64 << 10;
 
     private static final int RECEIVE_BUFFER_BYTES = 256 << 10;
 
-    /** Rounds of reading before anything is decided: what others said comes first. */
+    /** Read passes before timeouts are evaluated, so that data that has already arrived is counted first. */
     private static final int READING_ROUNDS = 4;
 
     private static final String NO_REASON = "no reason given";
@@ -82,13 +79,13 @@ final class Detector implements Connection.Owner {
         this.pace = new Pace(settings.beatNs() / 2);
     }
 
-    /** Has the thread do something. Any thread. */
+    /** Queues a task for the detector thread. May be called from any thread. */
     void tell(Runnable what) {
         told.add(what);
         selector.wakeup();
     }
 
-    /** Runs until {@link #end}. */
+    /** Runs the loop until {@link #end} is called. */
     void run() throws IOException {
         nowNs = clock.monotonicNs();
         nextBeatNs = nowNs;
@@ -108,7 +105,7 @@ final class Detector implements Connection.Owner {
         }
     }
 
-    /** Takes the time; how much later than expected it is counts for nobody's silence. */
+    /** Reads the clock. Time during which this thread was stalled does not count as silence of any peer. */
     private void runs(long expectedNs) {
         long before = nowNs;
         nowNs = clock.monotonicNs();
@@ -136,7 +133,7 @@ final class Detector implements Connection.Owner {
     }
 
     private void await(long untilNs) throws IOException {
-        // Up to the next millisecond: deadlines are over then, and not just before.
+        // Round up to a full millisecond, so that the deadline has passed on wakeup.
         long waitMs = TimeUnit.NANOSECONDS.toMillis(untilNs - clock.monotonicNs() + 999_999);
         if (waitMs > 0 && told.isEmpty()) {
             int _ = selector.select(waitMs);
@@ -176,7 +173,7 @@ final class Detector implements Connection.Owner {
 
     // Peers
 
-    /** Who belongs to the cluster; this node's own entry says where to listen. */
+    /** Sets the cluster members. This node's own entry gives the listen addresses. */
     void become(List<Peer> members) {
         Map<String, Peer> wanted = new HashMap<>();
         members.forEach(member -> wanted.put(member.name(), member));
@@ -193,7 +190,7 @@ final class Detector implements Connection.Owner {
         }
     }
 
-    /** A peer that is to be watched from now on, unless it is already. */
+    /** Starts monitoring a peer, unless it is already monitored. */
     void add(LivePeer peer) {
         LivePeer _ = peers.putIfAbsent(peer.name(), peer);
     }
@@ -228,7 +225,7 @@ final class Detector implements Connection.Owner {
         tls = next;
     }
 
-    /** Other times from now on; the next beats go at once. */
+    /** Applies new timing settings and sends the next heartbeats immediately. */
     void become(LinkSettings next) {
         settings = next;
         pace.become(next.beatNs() / 2);
@@ -249,7 +246,7 @@ final class Detector implements Connection.Owner {
 
     // Decisions
 
-    /** Effects of effects come after them. */
+    /** Applies an input. Effects that are triggered by other effects are queued behind them. */
     private void apply(LivePeer peer, PeerInput input) {
         for (PeerEffect effect : peer.watch().on(input, nowNs)) {
             due.add(() -> carryOut(peer, effect));
@@ -285,7 +282,7 @@ final class Detector implements Connection.Owner {
         }
     }
 
-    /** Greetings sent before a node was lost must not be taken for ones sent after. */
+    /** Closes half-open connections, so that a hello sent before the node was lost is not mistaken for a later one. */
     private void closeUnopened(LivePeer peer) {
         for (Connection connection : peer.connections()) {
             if (connection.stage() == Connection.Stage.GREETING) {
@@ -316,7 +313,7 @@ final class Detector implements Connection.Owner {
         all().forEach(this::beat);
     }
 
-    /** The next beats go in this round. */
+    /** Schedules the next heartbeats for the current loop iteration. */
     void beatNow() {
         nextBeatNs = nowNs;
     }
@@ -356,7 +353,7 @@ final class Detector implements Connection.Owner {
         for (var late = strangers.overdue(nowNs);
                 late.isPresent();
                 late = strangers.overdue(nowNs)) {
-            refuse(late.get(), "it did not say who it is in time");
+            refuse(late.get(), "the peer did not authenticate in time");
         }
         entrances.attempt(nowNs);
     }
@@ -425,7 +422,7 @@ final class Detector implements Connection.Owner {
                 accepted(channel);
             }
         } catch (IOException gone) {
-            // Reset before it was accepted, or no descriptor left: the other end will try again.
+            // Reset before the accept, or out of file descriptors. The peer will retry.
             return;
         }
     }
@@ -436,14 +433,14 @@ final class Detector implements Connection.Owner {
             knocked(channel);
             Connection connection = connection(channel, false);
             connection.due(nowNs + settings.handshake().toNanos());
-            strangers.admit(connection).ifPresent(old -> refuse(old, "too many at once"));
+            strangers.admit(connection).ifPresent(old -> refuse(old, "too many unauthenticated connections"));
             connection.begin(secured(connection, false));
         } catch (IOException reset) {
             channel.close();
         }
     }
 
-    /** Somebody at the address of a peer is there: if it is for us to connect, now is the time. */
+    /** Handles an incoming connection as a sign that the peer at its address is alive. If this node is the one to connect, it does so now. */
     private void knocked(SocketChannel channel) throws IOException {
         var from = ((InetSocketAddress) channel.getRemoteAddress()).getAddress();
         for (LivePeer peer : peers.values()) {
@@ -500,7 +497,7 @@ final class Detector implements Connection.Owner {
     public Frame.Hello greeting(Connection connection) {
         LivePeer peer = connection.peer();
         long session = peer == null ? 0 : peer.watch().session();
-        // The one who accepts does not know the link yet; only the caller's word counts.
+        // The accepting side does not know the link number yet; only the initiator's value counts.
         return new Frame.Hello(connection.link(), incarnation, session);
     }
 
@@ -508,18 +505,18 @@ final class Detector implements Connection.Owner {
     public void received(Connection connection, Frame frame) throws IOException {
         LivePeer peer = connection.peer();
         if (peer == null) {
-            throw new LinkProtocolException("a frame of nobody");
+            throw new LinkProtocolException("frame from an unidentified peer");
         }
         if (connection.stage() == Connection.Stage.GREETING) {
             if (!(frame instanceof Frame.Hello hello)) {
-                throw new LinkProtocolException("no greeting");
+                throw new LinkProtocolException("expected a hello frame");
             }
             greeted(peer, connection, hello);
             return;
         }
         int link = connection.link();
         switch (frame) {
-            case Frame.Hello _ -> throw new LinkProtocolException("a second greeting");
+            case Frame.Hello _ -> throw new LinkProtocolException("duplicate hello frame");
             case Frame.Beat beat -> heard(peer, connection, beat);
             case Frame.Chunk chunk -> {
                 apply(peer, new PeerInput.Talked(link));
@@ -534,10 +531,10 @@ final class Detector implements Connection.Owner {
             throws LinkProtocolException {
         int link = connection.isDialled() ? connection.link() : hello.link();
         if (peer.address(link) == null || link >= own.size()) {
-            throw new LinkProtocolException("no network " + link);
+            throw new LinkProtocolException("unknown network " + link);
         }
         if (peer.watch().isStale(hello.incarnation(), hello.session())) {
-            throw new LinkProtocolException("a greeting from before");
+            throw new LinkProtocolException("stale hello frame");
         }
         strangers.leaves(connection);
         connection.belongs(peer, link);
@@ -562,7 +559,7 @@ final class Detector implements Connection.Owner {
 
     private void receive(LivePeer peer, Frame.Chunk chunk) throws LinkProtocolException {
         if (!peer.isUp()) {
-            throw new LinkProtocolException("a message of one that is down");
+            throw new LinkProtocolException("message from a node that is down");
         }
         var message = peer.inbound().accept(chunk);
         if (message.isPresent()) {
@@ -613,7 +610,7 @@ final class Detector implements Connection.Owner {
                 lastRefusal);
     }
 
-    /** The thread's run ends; all others are told that we leave, or nothing. */
+    /** Ends the loop, optionally notifying all peers that this node is leaving. */
     void end(boolean goodbye) {
         ending = true;
         for (LivePeer peer : all()) {
@@ -626,7 +623,7 @@ final class Detector implements Connection.Owner {
         }
     }
 
-    /** Closes all that is open. By the thread, after its run. */
+    /** Closes all sockets. Called by the detector thread after the loop has ended. */
     void close() throws IOException {
         all().forEach(peer -> peer.connections().forEach(Connection::close));
         strangers.closeAll();

@@ -1,15 +1,15 @@
 package io.aplomb.cluster.heartbeat;
 
-/** Why a node counts as lost. */
+/** Reason why a node is considered down. */
 public enum DownCause {
-    /** Its process has ended: its connections were closed, and a new one was refused. */
+    /** Its process has exited: its connections were closed and a new one was refused. */
     PROCESS_DEATH,
-    /** No link works in both directions any more: machine, network or process hang. */
+    /** No link works in both directions, because of a machine failure, a network failure or a hung process. */
     SILENCE,
-    /** It said that it leaves. */
+    /** It announced that it is leaving. */
     GOODBYE,
-    /** It had given this node up: it was this node that was not heard. */
+    /** It had declared this node down, so it was this node that could not be heard. */
     GIVEN_UP,
-    /** It is no longer among those to be watched. */
+    /** It is no longer a monitored member. */
     REMOVED
 }

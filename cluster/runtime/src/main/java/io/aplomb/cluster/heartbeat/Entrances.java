@@ -10,10 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Where other nodes can connect to. An address that is not there yet, for its interface comes up
- * later, is tried again each second.
- */
+/** The listening sockets for connections from other nodes. An address that cannot be bound yet, for example because its interface comes up later, is retried every second. */
 final class Entrances {
 
     private static final int BACKLOG = 64;
@@ -28,7 +25,7 @@ final class Entrances {
         this.selector = selector;
     }
 
-    /** From now on these, and no others. */
+    /** Replaces the set of listen addresses. */
     void become(List<InetSocketAddress> addresses, long nowNs) {
         wanted = List.copyOf(addresses);
         open.entrySet()
@@ -44,7 +41,7 @@ final class Entrances {
         attempt(nowNs);
     }
 
-    /** Opens what is missing, when it is time. */
+    /** Binds the missing addresses if a retry is due. */
     void attempt(long nowNs) {
         if (nowNs - nextAttemptNs < 0) {
             return;
@@ -57,7 +54,7 @@ final class Entrances {
         }
     }
 
-    /** When {@link #attempt} is due; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #attempt} is next due, or {@link Long#MAX_VALUE} if never. */
     long deadlineNs() {
         return open.size() == wanted.size() ? Long.MAX_VALUE : nextAttemptNs;
     }
@@ -74,12 +71,12 @@ final class Entrances {
                 channel.close();
             }
         } catch (IOException noDescriptor) {
-            // As with an address that is not there: the next attempt may have more luck.
+            // Retried at the next attempt, like an address that cannot be bound.
             return;
         }
     }
 
-    /** In the order wanted; with the port that was given where any was wanted. */
+    /** Returns the bound addresses in configured order, with the actual port where port 0 was requested. */
     List<InetSocketAddress> listening() {
         List<InetSocketAddress> bound = new ArrayList<>();
         for (InetSocketAddress address : wanted) {
@@ -104,7 +101,7 @@ final class Entrances {
         try {
             channel.close();
         } catch (IOException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // The descriptor is released even if close(2) fails.
             return;
         }
     }

@@ -2,27 +2,17 @@ package io.aplomb.cluster.heartbeat;
 
 import io.aplomb.base.Check;
 
-/** What goes over a link, inside TLS. */
+/** A frame sent over a link, inside TLS. */
 sealed interface Frame {
 
-    /** First on a connection, from both ends. */
+    /** The first frame that each end sends on a connection. */
     record Hello(int link, long incarnation, long session) implements Frame {
         public Hello {
-            Check.argument(link >= 0 && link < Peer.MAX_LINKS, "no link " + link);
+            Check.argument(link >= 0 && link < Peer.MAX_LINKS, "invalid link number " + link);
         }
     }
 
-    /**
-     * Still here.
-     *
-     * @param ready whether the sender is willing to count the receiver as up
-     * @param sequence of beats on this connection, from 1
-     * @param echo the sequence of the newest beat heard on it; 0 for none
-     * @param echoAgeUs how long ago that came
-     * @param tick of beats to this node on all links, from 1; for payloads
-     * @param expected the number of the next chunk, all before have come
-     * @param payload up to {@link BeatPayload#MAX_BYTES}
-     */
+    /** A heartbeat. @param ready whether the sender is willing to consider the receiver up @param sequence the heartbeat number on this connection, starting at 1 @param echo the sequence number of the latest heartbeat received on this connection, or 0 for none @param echoAgeUs the time since that heartbeat was received @param tick the number of the heartbeat round to this node across all links, starting at 1; it orders payloads @param expected the number of the next chunk expected, which acknowledges all earlier ones @param payload up to {@link BeatPayload#MAX_BYTES} bytes */
     record Beat(
             boolean ready,
             long sequence,
@@ -33,32 +23,25 @@ sealed interface Frame {
             byte[] payload)
             implements Frame {
         public Beat {
-            Check.argument(payload.length <= BeatPayload.MAX_BYTES, "too much for a beat");
+            Check.argument(payload.length <= BeatPayload.MAX_BYTES, "heartbeat payload too long");
         }
     }
 
-    /**
-     * A piece of a message.
-     *
-     * @param number from 0 since both nodes are up to each other
-     * @param last whether the message is complete with it
-     * @param from where it begins
-     * @param bytes the whole message when sent, the piece alone when received
-     */
+    /** A fragment of a message. @param number the sequence number, which starts at 0 when the nodes become up to each other @param last whether this fragment completes the message @param from the offset of the fragment in {@code bytes} @param bytes the whole message when sending, or only the fragment when received */
     record Chunk(long number, boolean last, byte[] bytes, int from, int length) implements Frame {
 
-        /** Beats wait for at most one of them on a connection, and it fits in one TLS record. */
+        /** Maximum chunk size. A chunk fits in one TLS record, and a heartbeat waits behind at most one chunk. */
         static final int MAX_BYTES = 8 << 10;
 
         public Chunk {
-            Check.argument(length >= 0 && length <= MAX_BYTES, "no chunk of " + length);
-            Check.argument(from >= 0 && from + length <= bytes.length, "a chunk out of bounds");
+            Check.argument(length >= 0 && length <= MAX_BYTES, "invalid chunk length " + length);
+            Check.argument(from >= 0 && from + length <= bytes.length, "chunk out of bounds");
         }
     }
 
-    /** The sender has not heard the receiver on this link, and closes it. */
+    /** The sender is closing this link because it has received nothing on it. */
     record Unheard() implements Frame {}
 
-    /** The sender leaves. */
+    /** The sender is leaving. */
     record Goodbye() implements Frame {}
 }

@@ -3,13 +3,10 @@ package io.aplomb.cluster.heartbeat;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Frames as octets: a type, the length of the rest in three octets, the rest; all numbers
- * big-endian.
- */
+/** Binary codec for link frames: one type byte, a three-byte body length and the body. All numbers are big-endian. */
 final class FrameCodec {
 
-    /** Longest frame: a chunk. */
+    /** Size of the largest frame, which is a full chunk. */
     static final int MAX_BYTES = 4 + 9 + Frame.Chunk.MAX_BYTES;
 
     private static final int HEAD_BYTES = 4;
@@ -29,7 +26,7 @@ final class FrameCodec {
 
     private FrameCodec() {}
 
-    /** Appends a frame; the buffer has room for {@link #MAX_BYTES}. */
+    /** Appends a frame. The buffer must have room for {@link #MAX_BYTES}. */
     static void write(Frame frame, ByteBuffer to) {
         switch (frame) {
             case Frame.Hello hello ->
@@ -61,11 +58,7 @@ final class FrameCodec {
         return to.putInt(type << TYPE_SHIFT | length);
     }
 
-    /**
-     * Takes the next frame from the buffer; null, and nothing taken, when it is not complete.
-     *
-     * @throws LinkProtocolException when what is there cannot be a frame
-     */
+    /** Consumes the next frame from the buffer. Returns null and consumes nothing if the frame is incomplete. @throws LinkProtocolException if the data is not a valid frame */
     static @Nullable Frame read(ByteBuffer from) throws LinkProtocolException {
         if (from.remaining() < HEAD_BYTES) {
             return null;
@@ -95,7 +88,7 @@ final class FrameCodec {
                 };
         if (!fits) {
             throw new LinkProtocolException(
-                    "a frame of type " + type + " with " + length + " octets");
+                    "invalid frame of type " + type + " with " + length + " bytes");
         }
     }
 
@@ -127,7 +120,7 @@ final class FrameCodec {
         int link = body.get();
         if (version != VERSION || link < 0 || link >= Peer.MAX_LINKS) {
             throw new LinkProtocolException(
-                    "version " + version + " of the protocol, link " + link);
+                    "invalid hello: protocol version " + version + ", link " + link);
         }
         return new Frame.Hello(link, body.getLong(), body.getLong());
     }

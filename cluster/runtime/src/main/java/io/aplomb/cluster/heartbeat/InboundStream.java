@@ -3,7 +3,7 @@ package io.aplomb.cluster.heartbeat;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
-/** Messages of one node put together from chunks, each once and in order. Pure. */
+/** Reassembles the messages of one node from chunks, in order and exactly once. Does no I/O. Not thread-safe. */
 final class InboundStream {
 
     private final int messageBytes;
@@ -14,17 +14,12 @@ final class InboundStream {
         this.messageBytes = messageBytes;
     }
 
-    /** The number of the next chunk. */
+    /** Returns the number of the next expected chunk. */
     long expected() {
         return expected;
     }
 
-    /**
-     * Takes a chunk; one that has come before, over another link, is passed over.
-     *
-     * @return the message that it completes
-     * @throws LinkProtocolException when one is missing before it, or the message gets too long
-     */
+    /** Accepts a chunk. A duplicate that already arrived over another link is ignored. @return the message that the chunk completes, if any @throws LinkProtocolException if an earlier chunk is missing or the message is too long */
     Optional<byte[]> accept(Frame.Chunk chunk) throws LinkProtocolException {
         if (chunk.number() < expected) {
             return Optional.empty();
@@ -33,7 +28,7 @@ final class InboundStream {
             throw new LinkProtocolException("chunks are missing before " + chunk.number());
         }
         if (partial.size() + chunk.length() > messageBytes) {
-            throw new LinkProtocolException("a message of more than " + messageBytes + " octets");
+            throw new LinkProtocolException("a message of more than " + messageBytes + " bytes");
         }
         expected++;
         partial.write(chunk.bytes(), chunk.from(), chunk.length());
@@ -45,7 +40,7 @@ final class InboundStream {
         return Optional.of(message);
     }
 
-    /** Begins anew. */
+    /** Resets the stream. */
     void clear() {
         partial.reset();
         expected = 0;

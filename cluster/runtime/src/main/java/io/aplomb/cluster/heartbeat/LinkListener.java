@@ -1,37 +1,26 @@
 package io.aplomb.cluster.heartbeat;
 
-/**
- * Hears what happens on the links. All calls come on the detector's thread, one after the other, in
- * the order of what happened; none may block or take long: for as long as one takes, no beat goes
- * out, and after some 100 ms the others take this node for dead. An exception ends the links.
- */
+/** Listener for link events. All calls are made on the detector thread, in event order. They must return quickly: no heartbeat is sent during a call, and after a few hundred milliseconds the other nodes consider this one dead. An exception shuts down the links. */
 public interface LinkListener {
 
-    /** A node is there: messages go both ways. Called before any message of it. */
+    /** Called when a node comes up, before any message from it. Messages can then flow in both directions. */
     void peerUp(String peer);
 
-    /**
-     * A node that was there is not any more. Messages that it has not confirmed are lost; it may or
-     * may not have received them.
-     *
-     * @param silentNs since it was heard last, in nanoseconds
-     */
+    /** Called when a node goes down. Unacknowledged messages to it are discarded, and may or may not have been received. @param silentNs the time since anything was last received from it */
     void peerDown(String peer, DownCause cause, long silentNs);
 
-    /** Half of the silence is over for a node that is up. */
+    /** Called when a node that is up has been silent for half the timeout. */
     default void peerSuspect(String peer) {}
 
-    /** A suspect node was heard again. */
+    /** Called when a suspect node responds again. */
     default void peerCleared(String peer) {}
 
-    /** A link to a node works. */
+    /** Called when a link to a node starts working. */
     default void linkUp(String peer, int link) {}
 
-    /** A link to a node does not work any more; the node may be up by others. */
+    /** Called when a link to a node fails. The node may still be up through other links. */
     default void linkDown(String peer, int link, LinkLoss why) {}
 
-    /**
-     * A message of a node that is up; each once, in the order sent. The array is the receiver's.
-     */
+    /** Delivers a message from a node that is up, exactly once and in send order. The listener owns the array. */
     void message(String peer, byte[] bytes);
 }

@@ -1,15 +1,15 @@
 package io.aplomb.cluster.heartbeat;
 
-/** Why one of the links to a node is lost. */
+/** Reason why a link to a node was lost. */
 public enum LinkLoss {
-    /** The other end, or something on the way, closed the connection. */
+    /** The peer or an intermediate device closed the connection. */
     CLOSED,
-    /** Nothing was heard for too long. */
+    /** Nothing was received within the timeout. */
     SILENT,
-    /** The other end does not hear us. */
+    /** The peer receives nothing from this node. */
     UNHEARD,
-    /** What came is not our protocol. */
+    /** The received data violates the protocol. */
     GARBLED,
-    /** The network is no longer configured, or has another address. */
+    /** The network is no longer configured, or its address has changed. */
     REMOVED
 }

@@ -4,7 +4,7 @@ import io.aplomb.base.Clock;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 
-/** What a detector is made of. */
+/** The dependencies of a {@link Detector}. */
 record LinkParts(
         String self,
         long incarnation,

@@ -2,7 +2,7 @@ package io.aplomb.cluster.heartbeat;
 
 import java.io.IOException;
 
-/** What came on a link is not our protocol. */
+/** Thrown when data received on a link violates the protocol. */
 final class LinkProtocolException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -3,21 +3,7 @@ package io.aplomb.cluster.heartbeat;
 import io.aplomb.base.Check;
 import java.time.Duration;
 
-/**
- * How the links of a node behave. The nodes of a cluster should agree, but need not.
- *
- * @param beat between two beats on a link
- * @param silence after which a link, and with its last link a node, counts as lost
- * @param connect how long one attempt to connect may take
- * @param handshake how long a connection may take from its begin to its first beat
- * @param damping how long a node that was lost twice within {@link #DAMPING_WINDOW} must be heard
- *     before it counts again; twice as long at each further loss, at most {@link #MOST_DAMPING};
- *     zero for no damping
- * @param messageBytes longest message
- * @param queueBytes of messages to one node that it has not confirmed
- * @param realTimePriority of the thread, 1 to 99 where that is permitted; 0 for none
- * @param trafficClass octet of the IP header, for switches that prefer some traffic (RFC 2474)
- */
+/** Immutable settings for the links of a node. The nodes of a cluster should use the same values, but need not. @param beat the interval between heartbeats on a link @param silence the time without input after which a link is lost, and with its last link the node @param connect the timeout of one connection attempt @param handshake the time allowed from the start of a connection to its first heartbeat @param damping how long a node that was lost twice within {@link #DAMPING_WINDOW} must be responsive before it counts as up again; doubles with each further loss, up to {@link #MOST_DAMPING}; zero disables damping @param messageBytes the maximum message size @param queueBytes the maximum size of unacknowledged messages per node @param realTimePriority the thread's real-time priority from 1 to 99, applied where permitted, or 0 for none @param trafficClass the traffic class byte of the IP header, for switches that prioritize traffic (RFC 2474) */
 public record LinkSettings(
         Duration beat,
         Duration silence,
@@ -29,45 +15,46 @@ public record LinkSettings(
         int realTimePriority,
         int trafficClass) {
 
-    /** Losses that are older are forgiven. */
+    /** Losses older than this do not count towards damping. */
     static final Duration DAMPING_WINDOW = Duration.ofMinutes(1);
 
-    /** Nobody waits longer than that for a node that is back. */
+    /** Upper limit on the damping delay. */
     static final Duration MOST_DAMPING = Duration.ofSeconds(10);
 
     private static final int MOST_MESSAGE_BYTES = 1 << 20;
     private static final int MOST_QUEUE_BYTES = 64 << 20;
-    private static final int NETWORK_CONTROL = 0xc0; // class selector 6, as routing protocols use
+    // class selector 6, as used by routing protocols
+    private static final int NETWORK_CONTROL = 0xc0;
     private static final int MOST_PRIORITY = 99;
     private static final int OCTET = 0xff;
 
-    /** Checks that the times fit together. */
+    /** Validates the values and their consistency. */
     public LinkSettings {
         Check.argument(
                 beat.compareTo(Duration.ofMillis(5)) >= 0
                         && beat.compareTo(Duration.ofSeconds(10)) <= 0,
-                "beat must be 5 ms to 10 s");
+                "the heartbeat interval must be 5 ms to 10 s");
         Check.argument(
                 silence.compareTo(beat.multipliedBy(3)) >= 0
                         && silence.compareTo(Duration.ofMinutes(1)) <= 0,
-                "silence must be three beats at least and 1 min at most");
-        Check.argument(connect.isPositive() && handshake.isPositive(), "limits must be positive");
+                "the silence timeout must be at least three heartbeats and at most 1 min");
+        Check.argument(connect.isPositive() && handshake.isPositive(), "timeouts must be positive");
         Check.argument(
                 !damping.isNegative() && damping.compareTo(MOST_DAMPING) <= 0,
                 "damping must be 0 to 10 s");
         Check.argument(
                 messageBytes > 0 && messageBytes <= MOST_MESSAGE_BYTES,
-                "messages may have 1 MB at most");
+                "the message size must be at most 1 MB");
         Check.argument(
                 queueBytes >= 2 * messageBytes && queueBytes <= MOST_QUEUE_BYTES,
-                "a queue must hold two messages and 64 MB at most");
+                "the queue must hold at least two messages and at most 64 MB");
         Check.argument(
                 realTimePriority >= 0 && realTimePriority <= MOST_PRIORITY,
-                "priorities are 0 to 99");
-        Check.argument(trafficClass >= 0 && trafficClass <= OCTET, "a traffic class is an octet");
+                "the priority must be 0 to 99");
+        Check.argument(trafficClass >= 0 && trafficClass <= OCTET, "the traffic class must be 0 to 255");
     }
 
-    /** A beat each 50 ms, silence after 200 ms. */
+    /** Returns the defaults: a heartbeat every 50 ms and a silence timeout of 200 ms. */
     public static LinkSettings defaults() {
         return new LinkSettings(
                 Duration.ofMillis(50),
@@ -81,7 +68,7 @@ public record LinkSettings(
                 NETWORK_CONTROL);
     }
 
-    /** The same with another beat and silence. */
+    /** Returns a copy with a different heartbeat interval and silence timeout. */
     public LinkSettings withBeat(Duration otherBeat, Duration otherSilence) {
         return new LinkSettings(
                 otherBeat,

@@ -23,15 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
-/**
- * The links of this node to all others: who is there, and messages. One connection for each other
- * node and network, TLS 1.3 with certificates of the cluster on both sides; the node whose name
- * comes first makes it. Beats go each way; {@link PeerWatch} says what their absence means.
- *
- * <p>All of it is done by one platform thread, with real-time priority where that is permitted; the
- * listener and the payload are called on it. The methods here may be called from any thread and do
- * not block, but for {@link #start} and {@link #close}.
- */
+/** The links from this node to all others, which provide failure detection and messaging. There is one connection per node and network, secured by TLS 1.3 with cluster certificates on both sides. The node whose name sorts first initiates it. Heartbeats flow in both directions, and {@link PeerWatch} interprets their absence. <p>One platform thread does all the work, with real-time priority where permitted, and calls the listener and the payload. <p>Thread-safe. Only {@link #start} and {@link #close} block. */
 public final class Links implements AutoCloseable {
 
     private static final int HANDSHAKE_THREADS = 2;
@@ -46,7 +38,7 @@ public final class Links implements AutoCloseable {
     private final Map<Long, CompletableFuture<LinksReport>> questions = new ConcurrentHashMap<>();
     private final Map<String, LivePeer> peers = new ConcurrentHashMap<>();
 
-    /** Read by the threads of handshakes. */
+    /** Read by the handshake threads. */
     private volatile Map<String, UUID> members = Map.of();
 
     private Links(
@@ -76,12 +68,7 @@ public final class Links implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("links").unstarted(this::run);
     }
 
-    /**
-     * Starts, with nobody to talk to: {@link #setPeers} says who is there.
-     *
-     * @throws IOException when the kernel gives no selector
-     * @throws GeneralSecurityException when the identity is of no use
-     */
+    /** Starts the links with no peers. Call {@link #setPeers} to add them. @throws IOException if no selector can be opened @throws GeneralSecurityException if the identity is unusable */
     public static Links start(
             ClusterIdentity identity,
             LinkSettings settings,
@@ -94,16 +81,12 @@ public final class Links implements AutoCloseable {
         return links;
     }
 
-    /**
-     * Who belongs to the cluster from now on, this node among them: its own entry says where it
-     * listens, and which addresses its connections come from. Nodes that are the same go on, with
-     * other addresses if need be; others are given up.
-     */
+    /** Sets the cluster members, including this node, whose entry gives the listen addresses and the source addresses of outgoing connections. Existing peers are kept, with updated addresses; peers that are not listed are removed. */
     public void setPeers(Collection<Peer> of) {
         List<Peer> next = List.copyOf(of);
         Map<String, UUID> identities = new HashMap<>();
         next.forEach(peer -> identities.put(peer.name(), peer.id()));
-        Check.argument(identities.size() == next.size(), "two nodes of one name");
+        Check.argument(identities.size() == next.size(), "duplicate node name");
         synchronized (peers) {
             members = Map.copyOf(identities);
             peers.values().removeIf(old -> !old.peer().id().equals(identities.get(old.name())));
@@ -118,38 +101,27 @@ public final class Links implements AutoCloseable {
         }
     }
 
-    /**
-     * Other times from now on, for connections that are there, too; the sizes have to be the same.
-     * Nodes that are to agree take a longer silence before a longer beat, and a shorter beat before
-     * a shorter silence.
-     */
+    /** Applies new timing settings, also to existing connections. The size limits must not change. To change a whole cluster safely, raise the silence timeout before the heartbeat interval, and lower the interval before the timeout. */
     public void become(LinkSettings next) {
         Check.argument(
                 next.messageBytes() == settings.messageBytes()
                         && next.queueBytes() == settings.queueBytes(),
-                "sizes stay");
+                "the size limits cannot be changed");
         synchronized (peers) {
             settings = next;
             detector.tell(() -> detector.become(next));
         }
     }
 
-    /** Another certificate for this node; connections that are there stay. */
+    /** Replaces this node's certificate. Existing connections are not affected. */
     public void setIdentity(ClusterIdentity renewed) throws GeneralSecurityException {
         SSLContext next = tls(renewed);
         detector.tell(() -> detector.become(next));
     }
 
-    /**
-     * Sends a message. It arrives once, in the order of the calls of one thread, unless the node
-     * goes down before it has confirmed it.
-     *
-     * @param bytes not to be changed afterwards; at most {@link LinkSettings#messageBytes}
-     * @return false when it was dropped, and counted: the node is down, not a peer, or its queue is
-     *     full
-     */
+    /** Sends a message. Messages from one thread arrive in order and exactly once, unless the node goes down before acknowledging them. @param bytes the message, at most {@link LinkSettings#messageBytes} long, which must not be modified afterwards @return false if the message was dropped because the node is down or unknown, or its queue is full */
     public boolean send(String peer, byte[] bytes) {
-        Check.argument(bytes.length <= settings.messageBytes(), "a message too long");
+        Check.argument(bytes.length <= settings.messageBytes(), "message too long");
         LivePeer to = peers.get(peer);
         if (to == null || !to.reserve(bytes, settings.queueBytes())) {
             return false;
@@ -158,20 +130,18 @@ public final class Links implements AutoCloseable {
         return true;
     }
 
-    /** Whether a node counts as there at this moment. */
+    /** Returns whether a node is currently considered up. */
     public boolean isUp(String peer) {
         LivePeer of = peers.get(peer);
         return of != null && of.isUp();
     }
 
-    /** The next beats go at once, for the payload has changed. */
+    /** Sends the next heartbeats immediately. Call this when the payload has changed. */
     public void hurry() {
         detector.tell(detector::beatNow);
     }
 
-    /**
-     * How all stands. Completes on the detector's thread; exceptionally when the links have ended.
-     */
+    /** Returns the status of the links. The future completes on the detector thread, or exceptionally if the links have shut down. */
     public CompletableFuture<LinksReport> report() {
         CompletableFuture<LinksReport> answer = new CompletableFuture<>();
         long number = asked.incrementAndGet();
@@ -187,26 +157,18 @@ public final class Links implements AutoCloseable {
         return answer;
     }
 
-    /**
-     * Completes when the links have ended; exceptionally when by a fault, of the listener perhaps,
-     * and then this node should end too: the others hold it for dead.
-     */
+    /** Returns a future that completes when the links have shut down. It completes exceptionally after an error, for example in the listener. This node should then exit too, because the others consider it dead. */
     public CompletableFuture<Void> ended() {
         return ended.copy();
     }
 
-    /** As {@link #close(boolean)} with a goodbye. */
+    /** Calls {@link #close(boolean)} with {@code goodbye} set. */
     @Override
     public void close() {
         close(true);
     }
 
-    /**
-     * Ends. Blocks until the thread has ended; from the detector's own thread it only asks for it.
-     *
-     * @param goodbye whether the others are told that this node leaves; else it is to them as if
-     *     the process had died
-     */
+    /** Shuts down the links and waits for the thread to exit, unless called from that thread. @param goodbye whether to notify the other nodes that this one is leaving; otherwise they see the equivalent of a crash */
     public void close(boolean goodbye) {
         detector.tell(() -> detector.end(goodbye));
         if (!Thread.currentThread().equals(thread)) {
@@ -220,7 +182,7 @@ public final class Links implements AutoCloseable {
                 .removeIf(
                         question ->
                                 question.completeExceptionally(
-                                        new IllegalStateException("the links have ended")));
+                                        new IllegalStateException("the links have shut down")));
     }
 
     private SSLContext tls(ClusterIdentity identity) throws GeneralSecurityException {
@@ -253,7 +215,7 @@ public final class Links implements AutoCloseable {
         try {
             Scheduling.realTime(settings.realTimePriority());
         } catch (SystemCallException notPermitted) {
-            // As for any program without the right; stalls are measured and told in the report.
+            // Continue at normal priority. Stalls are measured and appear in the report.
             return;
         }
     }

@@ -3,18 +3,7 @@ package io.aplomb.cluster.heartbeat;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/**
- * How the links stand.
- *
- * @param listening where other nodes can connect to
- * @param missing where they should and cannot yet: the address is not on this machine, or taken
- * @param peers all other nodes
- * @param stalls how often the detector's thread itself was held up for more than half a beat
- * @param longestStallNs the worst of them, in nanoseconds
- * @param refused connections that were not ours: no certificate of the cluster, no member, or not
- *     our protocol
- * @param lastRefusal the reason of the last; empty for none
- */
+/** Immutable snapshot of the status of the links. @param listening the addresses that are being listened on @param missing the addresses that could not be bound yet, because they are absent from this machine or in use @param peers all other nodes @param stalls how often the detector thread was delayed by more than half a heartbeat interval @param longestStallNs the longest such delay @param refused the number of connections rejected for lacking a cluster certificate, not being a member or violating the protocol @param lastRefusal the reason for the last rejection, or empty if there was none */
 public record LinksReport(
         List<InetSocketAddress> listening,
         List<InetSocketAddress> missing,
@@ -24,25 +13,14 @@ public record LinksReport(
         long refused,
         String lastRefusal) {
 
-    /** Keeps copies. */
+    /** Makes immutable copies. */
     public LinksReport {
         listening = List.copyOf(listening);
         missing = List.copyOf(missing);
         peers = List.copyOf(peers);
     }
 
-    /**
-     * One other node.
-     *
-     * @param up whether it counts as there
-     * @param suspect whether half of its silence is over
-     * @param links in the order of its addresses
-     * @param queuedBytes of messages that it has not confirmed
-     * @param messagesSent since this process began
-     * @param messagesReceived since this process began
-     * @param messagesDropped because it was down or its queue was full
-     * @param downs how often it was lost
-     */
+    /** Status of one other node. @param up whether it is considered up @param suspect whether it has been silent for half the timeout @param links its links, in the order of its addresses @param queuedBytes the size of the messages that it has not acknowledged @param messagesSent the count since this process started @param messagesReceived the count since this process started @param messagesDropped the messages dropped because it was down or its queue was full @param downs how often it went down */
     public record PeerReport(
             String name,
             boolean up,
@@ -54,24 +32,13 @@ public record LinksReport(
             long messagesDropped,
             long downs) {
 
-        /** Keeps a copy. */
+        /** Makes an immutable copy. */
         public PeerReport {
             links = List.copyOf(links);
         }
     }
 
-    /**
-     * One link to it.
-     *
-     * @param number of the network, from 0
-     * @param address of the other node
-     * @param up whether it works
-     * @param roundTripNs mean time there and back, in nanoseconds; -1 when not known
-     * @param silentNs since it was heard, in nanoseconds; -1 while it is not up
-     * @param lateBeats beats that came more than a beat late, on this connection
-     * @param connects how often it was made
-     * @param losses how often it was lost
-     */
+    /** Status of one link. @param number the network number, starting at 0 @param address the address of the other node @param up whether the link works @param roundTripNs the smoothed round-trip time, or -1 if unknown @param silentNs the time since anything was last received, or -1 while the link is down @param lateBeats the heartbeats on this connection that arrived more than one interval late @param connects how often the link was established @param losses how often it was lost */
     public record LinkReport(
             int number,
             InetSocketAddress address,

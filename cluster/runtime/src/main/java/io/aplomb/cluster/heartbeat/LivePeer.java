@@ -6,15 +6,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One other node: its decision, its streams, and a connection for each network. Of the detector's
- * thread, but for what says otherwise.
- */
+/** Runtime state for one other node: its failure detector, its message streams and one connection per network. Confined to the detector thread, except where noted. */
 final class LivePeer {
 
-    /** The place of one connection. */
+    /** Connection state of one link. */
     private static final class Slot {
-        /** Open, or on its way. */
+        /** The open or connecting connection, if any. */
         private @Nullable Connection connection;
 
         private long nextAttemptNs;
@@ -23,17 +20,15 @@ final class LivePeer {
         private long losses;
     }
 
-    /**
-     * First pause after a failed attempt; a dying process may have its port open a little longer.
-     */
+    /** Initial delay after a failed attempt. A dying process may keep its port open for a short while. */
     private static final long FIRST_PAUSE_NS = 10_000_000;
 
-    /** Pauses double up to that. A node that comes up knocks, so it need not wait for it. */
+    /** Upper limit of the exponential backoff. A node that starts up sends a probe connection, so it does not have to wait this long. */
     private static final long LONGEST_PAUSE_NS = 500_000_000;
 
     private static final int MOST_DOUBLINGS = 6;
 
-    /** Chunks in one go; then others have their turn. */
+    /** Maximum number of chunks sent before other peers get a turn. */
     private static final int CHUNKS_IN_A_ROW = 32;
 
     private final PeerWatch watch;
@@ -49,15 +44,13 @@ final class LivePeer {
     private long received;
     private long downs;
 
-    // Of any thread.
+    // Accessed from any thread.
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private volatile boolean up;
 
-    /**
-     * @param dials whether it is for this node to make the connections, and not for the other
-     */
+    /** Creates the state for a peer. @param dials whether this node, and not the peer, initiates the connections */
     LivePeer(Peer peer, LinkSettings settings, boolean dials) {
         this.peer = peer;
         this.dials = dials;
@@ -84,7 +77,7 @@ final class LivePeer {
         return dials;
     }
 
-    /** Other addresses for the same node; gives the links that are to be closed. */
+    /** Updates the peer's addresses and returns the links that must be closed. */
     List<Integer> become(Peer next) {
         List<Integer> changed = new ArrayList<>();
         for (int link = 0; link < Peer.MAX_LINKS; link++) {
@@ -111,7 +104,7 @@ final class LivePeer {
         return slots.get(link).connection;
     }
 
-    /** All connections, open or on their way. */
+    /** Returns all open and connecting connections. */
     List<Connection> connections() {
         List<Connection> all = new ArrayList<>();
         for (Slot slot : slots) {
@@ -122,13 +115,13 @@ final class LivePeer {
         return all;
     }
 
-    /** Whether an attempt to connect is due. */
+    /** Returns whether a connection attempt is due. */
     boolean isAttemptDue(int link, long nowNs) {
         Slot slot = slots.get(link);
         return slot.connection == null && nowNs - slot.nextAttemptNs >= 0;
     }
 
-    /** When the next attempt is due, of those that wait; {@link Long#MAX_VALUE} for none. */
+    /** Returns when the next connection attempt is due, or {@link Long#MAX_VALUE} if none is pending. */
     long nextAttemptNs() {
         long next = Long.MAX_VALUE;
         for (int link = 0; link < peer.addresses().size(); link++) {
@@ -140,12 +133,12 @@ final class LivePeer {
         return next;
     }
 
-    /** An attempt is under way. */
+    /** Records a connection attempt in progress. */
     void attempts(int link, Connection connection) {
         slots.get(link).connection = connection;
     }
 
-    /** An attempt has failed, or a knock was heard without an answer yet. */
+    /** Records a failed attempt or a completed probe, and schedules the next attempt with backoff. */
     void attemptFailed(int link, long nowNs) {
         Slot slot = slots.get(link);
         slot.connection = null;
@@ -157,7 +150,7 @@ final class LivePeer {
         slot.failures++;
     }
 
-    /** The other node is there: no need to wait. */
+    /** Cancels the backoff, because the peer is known to be alive. */
     void attemptSoon(int link, long nowNs) {
         Slot slot = slots.get(link);
         if (slot.connection == null) {
@@ -166,7 +159,7 @@ final class LivePeer {
         }
     }
 
-    /** A connection has come to its greeting; gives the one whose place it takes. */
+    /** Records a connection that has completed its hello exchange. Returns the connection that it replaces, or null. */
     @Nullable Connection opened(int link, Connection connection) {
         Slot slot = slots.get(link);
         Connection before = slot.connection;
@@ -176,7 +169,7 @@ final class LivePeer {
         return before == connection ? null : before;
     }
 
-    /** An open connection is over. */
+    /** Records the loss of an open connection. */
     void lost(int link, long nowNs) {
         Slot slot = slots.get(link);
         slot.connection = null;
@@ -185,14 +178,14 @@ final class LivePeer {
         slot.losses++;
     }
 
-    // Beats
+    // Heartbeats
 
-    /** The number of the next round of beats. */
+    /** Returns the number of the next heartbeat round. */
     long nextTick() {
         return ++tick;
     }
 
-    /** Whether a beat is of a newer round than all before. */
+    /** Returns whether a heartbeat belongs to a newer round than all earlier ones, and records it if so. */
     boolean isNewTick(long number) {
         if (number <= heardTick) {
             return false;
@@ -211,7 +204,7 @@ final class LivePeer {
         return inbound;
     }
 
-    /** Whether the node counts as there. Any thread. */
+    /** Returns whether the node is considered up. May be called from any thread. */
     boolean isUp() {
         return up;
     }
@@ -220,7 +213,7 @@ final class LivePeer {
         up = true;
     }
 
-    /** Both streams begin anew. */
+    /** Marks the node as down and resets both streams. */
     void wentDown() {
         up = false;
         downs++;
@@ -231,7 +224,7 @@ final class LivePeer {
         dropped.addAndGet(outbound.clear());
     }
 
-    /** Room for a message; false, and counted, when there is none. Any thread. */
+    /** Reserves queue space for a message, or counts it as dropped and returns false. May be called from any thread. */
     boolean reserve(byte[] message, int mostBytes) {
         int bytes = OutboundStream.weight(message);
         if (up) {
@@ -244,7 +237,7 @@ final class LivePeer {
         return false;
     }
 
-    /** Takes a message for which there is room. */
+    /** Queues a message for which space has been reserved. */
     void queue(byte[] message) {
         if (up) {
             sent.incrementAndGet();
@@ -255,21 +248,17 @@ final class LivePeer {
         }
     }
 
-    /** The other end has all chunks before that number. */
+    /** Records that the peer has received all chunks before the given number. */
     void confirmed(long expected) throws LinkProtocolException {
         queuedBytes.addAndGet(-outbound.confirmed(expected));
     }
 
-    /** A message is complete. */
+    /** Counts a completely received message. */
     void countReceived() {
         received++;
     }
 
-    /**
-     * Sends chunks as long as the kernel takes them at once.
-     *
-     * @return whether there is more that could be sent now
-     */
+    /** Sends chunks for as long as the kernel accepts them immediately. @return whether more could be sent now */
     boolean pump() {
         boolean carried = carrier != null && carrier.stage() == Connection.Stage.OPEN;
         if (!up || (carried && !outbound.isWaiting())) {
@@ -287,12 +276,13 @@ final class LivePeer {
             if (chunk == null) {
                 return false;
             }
-            boolean _ = by.send(chunk); // when it breaks, a rewind has it sent again
+            // if the connection fails, the chunk is resent after a rewind
+            boolean _ = by.send(chunk);
         }
         return by.isFree() && outbound.isWaiting();
     }
 
-    /** The first link that works; a change of it has all that is not confirmed sent again. */
+    /** Selects the first working link for messages. When it changes, all unacknowledged chunks are resent. */
     private @Nullable Connection chooseCarrier() {
         Connection chosen = null;
         for (int link = 0; link < slots.size() && chosen == null; link++) {

@@ -2,7 +2,7 @@ package io.aplomb.cluster.heartbeat;
 
 import io.aplomb.base.Clock;
 
-/** The machine's time. */
+/** Clock backed by the system's monotonic and wall clocks. */
 final class MonotonicClock implements Clock {
 
     @Override

@@ -4,14 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Messages on their way to one node, in chunks that are kept until the other end has them. Pure;
- * when the connection that carries them changes, {@link #rewind} has all that is not confirmed sent
- * again.
- */
+/** Queue of the messages to one node, split into chunks that are kept until the peer acknowledges them. When the carrying connection changes, {@link #rewind} makes all unacknowledged chunks be sent again. Does no I/O. Not thread-safe. */
 final class OutboundStream {
 
-    /** Short messages need memory too. */
+    /** Per-message overhead, so that short messages also count against the limit. */
     private static final int OVERHEAD_BYTES = 64;
 
     private final Deque<Frame.Chunk> waiting = new ArrayDeque<>();
@@ -20,7 +16,7 @@ final class OutboundStream {
     private long sentUpTo;
     private long heldBytes;
 
-    /** What a message counts for in a queue that is bounded. */
+    /** Returns the size that a message counts for against the queue limit. */
     static int weight(byte[] message) {
         return message.length + OVERHEAD_BYTES;
     }
@@ -38,7 +34,7 @@ final class OutboundStream {
         } while (from < message.length);
     }
 
-    /** The next chunk to send; null for none. */
+    /** Returns the next chunk to send, or null if there is none. */
     Frame.@Nullable Chunk take() {
         Frame.Chunk next = waiting.poll();
         if (next != null) {
@@ -48,22 +44,18 @@ final class OutboundStream {
         return next;
     }
 
-    /** Whether there is something to send. */
+    /** Returns whether there are chunks to send. */
     boolean isWaiting() {
         return !waiting.isEmpty();
     }
 
-    /**
-     * The other end has all before that number.
-     *
-     * @return the weight of the messages that it has as a whole now
-     * @throws LinkProtocolException when they were never sent
-     */
+    /** Discards the chunks before the given number, which the peer has acknowledged. @return the total weight of the messages that are now fully acknowledged @throws LinkProtocolException if those chunks were never sent */
     long confirmed(long expected) throws LinkProtocolException {
         if (expected > sentUpTo) {
-            throw new LinkProtocolException("confirms what was not sent");
+            throw new LinkProtocolException("acknowledgement of chunks that were not sent");
         }
-        // What was to be sent again may have arrived by the first connection after all.
+        // Chunks that are queued for resending may have arrived over the previous connection after
+        // all.
         long bytes = done(sent, expected) + done(waiting, expected);
         heldBytes -= bytes;
         return bytes;
@@ -78,23 +70,19 @@ final class OutboundStream {
         return bytes;
     }
 
-    /** The weight of the messages that the other end does not have as a whole. */
+    /** Returns the total weight of the messages that are not fully acknowledged. */
     long heldBytes() {
         return heldBytes;
     }
 
-    /** All that is not confirmed is to be sent again, by another connection. */
+    /** Queues all unacknowledged chunks to be sent again over another connection. */
     void rewind() {
         while (!sent.isEmpty()) {
             waiting.addFirst(sent.removeLast());
         }
     }
 
-    /**
-     * Begins anew, with nothing to send.
-     *
-     * @return how many messages are lost
-     */
+    /** Resets the stream and discards all queued data. @return the number of messages discarded */
     int clear() {
         rewind();
         int lost = (int) waiting.stream().filter(Frame.Chunk::last).count();

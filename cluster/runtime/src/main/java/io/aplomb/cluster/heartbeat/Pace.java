@@ -1,9 +1,6 @@
 package io.aplomb.cluster.heartbeat;
 
-/**
- * Measures whether a thread runs when it should. What others did not get to say because we did not
- * listen must not be held against them. Pure.
- */
+/** Detects when a thread runs later than scheduled, so that time in which this node was not listening is not counted as silence of its peers. Not thread-safe. */
 final class Pace {
 
     private long toleranceNs;
@@ -14,17 +11,12 @@ final class Pace {
         this.toleranceNs = toleranceNs;
     }
 
-    /** What is later than that is a stall from now on. */
+    /** Sets the delay above which a wakeup counts as a stall. */
     void become(long nextToleranceNs) {
         toleranceNs = nextToleranceNs;
     }
 
-    /**
-     * The thread runs now.
-     *
-     * @param expectedNs when it should have run
-     * @return for how long it was held up, in nanoseconds; 0 within the tolerance
-     */
+    /** Records that the thread is running. @param expectedNs the time at which it should have run @return the length of the stall in nanoseconds, or 0 if the delay is within the tolerance */
     long runs(long expectedNs, long nowNs) {
         long lateNs = nowNs - expectedNs;
         if (lateNs <= toleranceNs) {

@@ -1,29 +1,29 @@
 package io.aplomb.cluster.heartbeat;
 
-/** What comes of it. */
+/** An output of the failure detector for one node. */
 sealed interface PeerEffect {
 
-    /** The node is there. */
+    /** The node is up. */
     record Up() implements PeerEffect {}
 
-    /** The node is lost; what is queued for it, or half received, is void. */
+    /** The node is down. Messages queued for it and partly received messages are discarded. */
     record Down(DownCause cause, long silentNs) implements PeerEffect {}
 
-    /** Half of the silence is over. */
+    /** The node has been silent for half the timeout. */
     record Suspect() implements PeerEffect {}
 
-    /** It was heard again. */
+    /** The suspect node has responded again. */
     record Cleared() implements PeerEffect {}
 
-    /** A link works. */
+    /** A link has started working. */
     record LinkUp(int link) implements PeerEffect {}
 
-    /** A link does not work any more. */
+    /** A link has failed. */
     record LinkDown(int link, LinkLoss why) implements PeerEffect {}
 
-    /** Close the connection, after telling the other end that it is not heard. */
+    /** Notifies the peer that nothing is being received from it, and closes the connection. */
     record Drop(int link) implements PeerEffect {}
 
-    /** The next beat should go at once: it says that we are ready. */
+    /** Sends a heartbeat immediately to announce that this node is ready. */
     record Ready() implements PeerEffect {}
 }

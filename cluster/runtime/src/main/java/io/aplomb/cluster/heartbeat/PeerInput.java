@@ -1,46 +1,36 @@
 package io.aplomb.cluster.heartbeat;
 
-/** What happens to the links with one node. */
+/** An event on the links to one node. */
 sealed interface PeerInput {
 
-    /**
-     * A connection is there and both ends know who the other is.
-     *
-     * @param incarnation chosen at random by the process at the other end
-     * @param session how often that process has given us up
-     */
+    /** A connection is established and both ends are identified. @param incarnation a random ID of the peer's process @param session how often that process has declared this node down */
     record Connected(int link, long incarnation, long session) implements PeerInput {}
 
-    /**
-     * A beat came.
-     *
-     * @param ready whether the other end is willing to count us as up
-     * @param confirmedNs when the newest of our beats was sent that the other end has heard
-     */
+    /** A heartbeat was received. @param ready whether the peer is willing to consider this node up @param confirmedNs the send time of our latest heartbeat that the peer has received */
     record Heard(int link, boolean ready, long confirmedNs) implements PeerInput {}
 
-    /** Something else than a beat came: only who counts us as up sends that. */
+    /** A message chunk was received, which implies that the peer considers this node up. */
     record Talked(int link) implements PeerInput {}
 
-    /** A connection was closed from outside. */
+    /** A connection was closed remotely. */
     record Closed(int link) implements PeerInput {}
 
-    /** Our connection is of no use: what came was not the protocol. */
+    /** A connection is unusable because the received data violates the protocol. */
     record Garbled(int link) implements PeerInput {}
 
-    /** An attempt to connect was refused: nobody listens there. */
+    /** A connection attempt was refused, so no process is listening. */
     record Refused(int link) implements PeerInput {}
 
-    /** The other end says that it does not hear us on this link. */
+    /** The peer reports that it receives nothing from this node on the link. */
     record Unheard(int link) implements PeerInput {}
 
-    /** The other end leaves. */
+    /** The peer is leaving. */
     record Goodbye() implements PeerInput {}
 
-    /** A network is no longer one. */
+    /** A network is no longer configured. */
     record Withdrawn(int link) implements PeerInput {}
 
-    /** We ourselves did not run for so long, and could not have heard anything. */
+    /** This node was stalled for the given time and could not receive anything. */
     record Stalled(long byNs) implements PeerInput {}
 
     /** Time has passed. */

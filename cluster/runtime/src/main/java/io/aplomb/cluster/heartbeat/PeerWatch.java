@@ -6,52 +6,54 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Decides whether a node is there. Pure: (state, input, now) to effects; one for each other node.
+ * Failure detector for one other node: a pure state machine that maps (state, input, time) to
+ * effects. Not thread-safe.
  *
  * <h2>Links</h2>
  *
- * A link is up from the exchange of greetings until nothing was heard for the silence, until the
- * other end has confirmed none of our beats for the silence and two beats more (a network that is
- * cut in one direction), or until the connection is closed. Both ends see the same: who loses a
- * link for silence says so before it closes it.
+ * A link is up from the exchange of hello frames until one of three things happens: nothing is
+ * received for the silence timeout; the peer acknowledges none of our heartbeats for the timeout plus
+ * two intervals (a one-way network failure); or the connection is closed. Both ends reach the same
+ * verdict, because an end that times out a link notifies the other before closing it.
  *
  * <h2>Nodes</h2>
  *
  * <pre>
- *              Connected, damping over, other end ready
+ *              connected, damping elapsed, peer ready
  *   down  ------------------------------------------------->  up
  *    ^                                                         |
- *    |  GOODBYE        it says so                              |
- *    |  PROCESS_DEATH  all links closed, a new one refused;    |
- *    |                 or another process answers              |
- *    |  GIVEN_UP       it had given us up                      |
- *    +--SILENCE        no link is left ------------------------+
+ *    |  GOODBYE        the peer announces that it is leaving   |
+ *    |  PROCESS_DEATH  all links closed and a new one refused, |
+ *    |                 or a different process responds         |
+ *    |  GIVEN_UP       the peer had declared us down           |
+ *    +--SILENCE        no link remains ------------------------+
  * </pre>
  *
- * A closed connection alone is no loss: its link has until the end of its silence to come back.
+ * A closed connection alone does not make a node down: the link may reconnect until its silence
+ * timeout expires.
  *
- * <h2>Eras</h2>
+ * <h2>Sessions</h2>
  *
- * A message stream lives from up to down. So that both ends agree on where it begins, each counts
- * how often it has given the other up and says the number in its greeting: another number means
- * that it has begun anew, and so must we. A greeting with a smaller one than known is late ({@link
- * #isStale}).
+ * A message stream lasts from up to down. To agree on where it starts, each end counts how often it
+ * has declared the other down, and sends that session number in its hello. A different number means
+ * that the peer has reset its stream, so this end must do the same. A hello with a lower number than
+ * the known one is stale ({@link #isStale}).
  *
  * <h2>Damping</h2>
  *
- * A node that is lost again and again counts as up only when it was heard for a while, longer at
- * each loss. Both ends must be ready, so that neither talks to a deaf one.
+ * A flapping node counts as up only after it has been responsive for a while, and the delay grows
+ * with each loss. Both ends must be ready, so that neither sends messages that the other would reject.
  */
 final class PeerWatch {
 
     private enum LinkState {
-        /** Not there. */
+        /** Not connected. */
         NONE,
-        /** Works. */
+        /** Working. */
         UP,
-        /** Closed from outside; may come back until its silence is over. */
+        /** Closed remotely. It may reconnect until its silence timeout expires. */
         CLOSED,
-        /** Closed, and nobody listens at the other end; until its silence is over. */
+        /** Closed, and a reconnect was refused. Lasts until its silence timeout expires. */
         REFUSED
     }
 
@@ -61,10 +63,10 @@ final class PeerWatch {
         private long confirmedNs;
     }
 
-    /** More losses than this make no difference to the damping. */
+    /** Number of losses remembered. More would not lengthen the damping. */
     private static final int MOST_LOSSES = 16;
 
-    /** Processes of the past whose greetings may still be on their way. */
+    /** Number of previous peer incarnations remembered, because their hellos may still be in transit. */
     private static final int MOST_REPLACED = 16;
 
     private LinkSettings settings;
@@ -94,7 +96,7 @@ final class PeerWatch {
         }
     }
 
-    /** Other times from now on. */
+    /** Applies new timing settings. */
     void become(LinkSettings next) {
         settings = next;
     }
@@ -107,7 +109,7 @@ final class PeerWatch {
         return suspect;
     }
 
-    /** Whether beats should say that we are ready to count the node as up. */
+    /** Returns whether heartbeats should announce that this end is ready to consider the peer up. */
     boolean isReady() {
         return ready;
     }
@@ -116,26 +118,23 @@ final class PeerWatch {
         return links.get(link).state == LinkState.UP;
     }
 
-    /** How often this node has given the other up. */
+    /** Returns how often this node has declared the peer down. */
     long session() {
         return session;
     }
 
-    /**
-     * Whether a greeting was overtaken by a newer one on another connection: the other end has
-     * closed its connection since, and it must not be taken for the beginning of an era.
-     */
+    /** Returns whether a hello was overtaken by a newer one on another connection. The peer has since closed its connection, so it must not start a new session. */
     boolean isStale(long incarnation, long ofSession) {
         return replaced.contains(incarnation)
                 || (incarnation == otherIncarnation && ofSession < otherSession);
     }
 
-    /** Nanoseconds since a link was heard. */
+    /** Returns the time since anything was received on a link. */
     long silentNs(int link, long nowNs) {
         return nowNs - links.get(link).heardNs;
     }
 
-    /** What comes of an input. */
+    /** Processes an input and returns its effects. */
     List<PeerEffect> on(PeerInput input, long nowNs) {
         List<PeerEffect> effects = new ArrayList<>();
         switch (input) {
@@ -153,7 +152,7 @@ final class PeerWatch {
                 }
             }
             case PeerInput.Stalled(long byNs) -> stalled(byNs, nowNs);
-            case PeerInput.Tick() -> {} // the judgement below is what it is for
+            case PeerInput.Tick() -> {} // only triggers the evaluation below
         }
         judge(nowNs, effects);
         return effects;
@@ -163,7 +162,8 @@ final class PeerWatch {
         boolean otherProcess = eraKnown && input.incarnation() != otherIncarnation;
         boolean givenUp = eraKnown && !otherProcess && input.session() != otherSession;
         if (otherProcess || givenUp) {
-            closed(input.link(), effects); // its place has been taken: there is nothing to drop
+            // the connection was replaced, so there is nothing to drop
+            closed(input.link(), effects);
             links.get(input.link()).state = LinkState.NONE;
             if (up) {
                 down(otherProcess ? DownCause.PROCESS_DEATH : DownCause.GIVEN_UP, nowNs, effects);
@@ -195,7 +195,7 @@ final class PeerWatch {
         }
     }
 
-    /** Connections of an earlier era end; the one that told of the new era stays. */
+    /** Drops the connections of the previous session, except the one that announced the new session. */
     private void dropOthers(int except, List<PeerEffect> effects) {
         for (int link = 0; link < links.size(); link++) {
             if (link != except) {
@@ -248,7 +248,7 @@ final class PeerWatch {
         }
     }
 
-    /** What was not heard while we did not listen was perhaps said. */
+    /** Discounts a local stall, during which the peer may have sent data that was not read. */
     private void stalled(long byNs, long nowNs) {
         for (Link link : links) {
             link.heardNs = Math.min(nowNs, link.heardNs + byNs);
@@ -326,7 +326,7 @@ final class PeerWatch {
         }
     }
 
-    /** A decision of ours that the other end may not know of. */
+    /** Declares the peer down and starts a new session, because the peer may not know of this decision. */
     private void giveUp(DownCause cause, long nowNs, List<PeerEffect> effects) {
         session++;
         down(cause, nowNs, effects);
@@ -364,10 +364,7 @@ final class PeerWatch {
                                 LinkSettings.MOST_DAMPING.toNanos());
     }
 
-    /**
-     * When {@link PeerInput.Tick} is needed next, if nothing else comes; nanoseconds, {@link
-     * Long#MAX_VALUE} for never.
-     */
+    /** Returns when the next {@link PeerInput.Tick} is needed if no other input arrives, or {@link Long#MAX_VALUE} if never. */
     long deadlineNs() {
         long next = Long.MAX_VALUE;
         for (Link link : links) {
@@ -392,7 +389,7 @@ final class PeerWatch {
         return next;
     }
 
-    /** A beat is confirmed by a beat, so a working link is that much later. */
+    /** Returns the acknowledgement timeout. It is two intervals longer, because a heartbeat is acknowledged by a heartbeat. */
     private long unheardNs() {
         return settings.silenceNs() + 2 * settings.beatNs();
     }

@@ -5,11 +5,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.Optional;
 
-/**
- * Accepted connections whose other end has yet to prove who it is: so many and no more, and each
- * for a time only. When there are too many the oldest has to go, for an honest one needs
- * milliseconds.
- */
+/** Accepted connections whose peer has not authenticated yet, limited in number and in time. When the limit is reached, the oldest is evicted, because a legitimate peer needs only milliseconds. */
 final class Strangers {
 
     private final int most;
@@ -19,7 +15,7 @@ final class Strangers {
         this.most = most;
     }
 
-    /** Takes one more; gives the one that has to go for it. */
+    /** Adds a connection and returns the one that it evicts, if any. */
     Optional<Connection> admit(Connection connection) {
         Optional<Connection> evicted =
                 waiting.size() < most ? Optional.empty() : Optional.of(waiting.remove());
@@ -27,12 +23,12 @@ final class Strangers {
         return evicted;
     }
 
-    /** One is known now, or gone. */
+    /** Removes a connection that has authenticated or closed. */
     void leaves(Connection connection) {
         boolean _ = waiting.remove(connection);
     }
 
-    /** The oldest whose time is over. */
+    /** Removes and returns the oldest connection if its deadline has passed. */
     Optional<Connection> overdue(long nowNs) {
         Iterator<Connection> oldestFirst = waiting.iterator();
         if (oldestFirst.hasNext()) {
@@ -45,13 +41,13 @@ final class Strangers {
         return Optional.empty();
     }
 
-    /** When the time of the oldest is over; {@link Long#MAX_VALUE} for none. */
+    /** Returns the deadline of the oldest connection, or {@link Long#MAX_VALUE} if there is none. */
     long deadlineNs() {
         Connection oldest = waiting.peek();
         return oldest == null ? Long.MAX_VALUE : oldest.deadlineNs();
     }
 
-    /** Those that have proved to be a node, but have not heard its greeting yet, go. */
+    /** Closes the connections that have authenticated as the given peer but have not completed the hello exchange. */
     void closeOf(LivePeer peer) {
         waiting.removeIf(
                 connection -> {
@@ -63,7 +59,7 @@ final class Strangers {
                 });
     }
 
-    /** All of them go. */
+    /** Closes all connections. */
     void closeAll() {
         waiting.forEach(Connection::close);
         waiting.clear();

@@ -11,17 +11,13 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/**
- * TLS over a channel that never blocks. The expensive steps of a handshake are done by other
- * threads; all else is for one thread. Whoever owns it calls {@link #read} when there is input,
- * {@link #flush} when there is room for output, and {@link #resume} when told.
- */
+/** TLS over a non-blocking channel. Expensive handshake tasks run on other threads; everything else is confined to the owner's thread. The owner calls {@link #read} when input is available, {@link #flush} when the channel is writable and {@link #resume} when a task has finished. */
 final class TlsChannel {
 
-    /** Frames of some beats wait behind at most one record of a chunk. */
+    /** Size of the output buffer in TLS records, which leaves room for several heartbeats behind one chunk. */
     private static final int RECORDS_OUT = 4;
 
-    /** A busy connection does not keep the thread from the others. */
+    /** Maximum number of reads per call, so that a busy connection cannot starve the others. */
     private static final int ROUNDS = 8;
 
     private final ReadableByteChannel in;
@@ -38,10 +34,7 @@ final class TlsChannel {
     private boolean taskUnderWay;
     private boolean handshaken;
 
-    /**
-     * @param tasks for the steps of handshakes
-     * @param taskDone called by their threads; is to have the owner's thread call {@link #resume}
-     */
+    /** Creates a channel. @param tasks the executor for handshake tasks @param taskDone called on the task's thread; it must arrange for the owner's thread to call {@link #resume} */
     <C extends ReadableByteChannel & WritableByteChannel> TlsChannel(
             C channel, SSLEngine engine, Executor tasks, Runnable taskDone) {
         this.in = channel;
@@ -57,19 +50,19 @@ final class TlsChannel {
         this.outgoing = ByteBuffer.allocate(RECORDS_OUT * recordBytes);
     }
 
-    /** What is done with decrypted octets. */
+    /** Consumer of decrypted data. */
     interface Reader {
-        /** Takes what it can; the rest is given again with what comes. */
+        /** Consumes as much as it can. The remainder is offered again together with later data. */
         void take(ByteBuffer plain) throws IOException;
     }
 
-    /** Begins. */
+    /** Starts the handshake. */
     void start(Reader reader) throws IOException {
         engine.beginHandshake();
         progress(reader);
     }
 
-    /** Whether octets may be sent. */
+    /** Returns whether the handshake is complete, so that data may be sent. */
     boolean isHandshaken() {
         return handshaken;
     }
@@ -78,17 +71,13 @@ final class TlsChannel {
         return engine.getSession();
     }
 
-    /** Goes on after a task. */
+    /** Continues after a handshake task has finished. */
     void resume(Reader reader) throws IOException {
         taskUnderWay = false;
         progress(reader);
     }
 
-    /**
-     * Reads what has come, up to a bound.
-     *
-     * @return whether there can come more: false at the end
-     */
+    /** Reads a bounded amount of the available input. @return false at the end of the stream */
     boolean read(Reader reader) throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             int count = encrypted.hasRemaining() ? in.read(encrypted) : 0;
@@ -103,19 +92,19 @@ final class TlsChannel {
         return true;
     }
 
-    /** Whether one more frame of any size can be encrypted now. */
+    /** Returns whether the output buffer has room for a frame of maximum size. */
     boolean hasRoom() {
         return outgoing.remaining() >= recordBytes;
     }
 
-    /** Whether the kernel has not taken all yet. */
+    /** Returns whether some output has not been written to the socket yet. */
     boolean isPending() {
         return outgoing.position() > 0;
     }
 
-    /** Encrypts octets, at most one record; {@link #hasRoom} is true. */
+    /** Encrypts at most one record of data. Requires {@link #hasRoom}. */
     void write(ByteBuffer plain) throws IOException {
-        Check.state(handshaken && hasRoom(), "a write without room or handshake");
+        Check.state(handshaken && hasRoom(), "write before the handshake or with a full buffer");
         while (plain.hasRemaining()) {
             SSLEngineResult result = engine.wrap(plain, outgoing);
             if (result.getStatus() != SSLEngineResult.Status.OK) {
@@ -124,24 +113,19 @@ final class TlsChannel {
         }
     }
 
-    /** Gives the kernel what it takes. */
+    /** Writes as much output as the socket accepts. */
     void flush() throws IOException {
         outgoing.flip();
         try {
             while (outgoing.hasRemaining() && out.write(outgoing) > 0) {
-                // until the kernel takes no more
+                // until the socket buffer is full
             }
         } finally {
             outgoing.compact();
         }
     }
 
-    /**
-     * Says the end, or the alert of a failed handshake, as far as that goes without waiting (RFC
-     * 8446, 6.1).
-     *
-     * @return whether the kernel has taken it
-     */
+    /** Sends close_notify, or the alert of a failed handshake, if that is possible without blocking (RFC 8446, 6.1). @return whether the socket accepted it */
     boolean sayEnd() {
         try {
             engine.closeOutbound();
@@ -220,11 +204,11 @@ final class TlsChannel {
             case OK -> result.bytesConsumed() > 0 || result.bytesProduced() > 0 || isBusy();
             case BUFFER_UNDERFLOW, CLOSED -> false;
             case BUFFER_OVERFLOW ->
-                    throw new LinkProtocolException("a frame that does not fit its buffer");
+                    throw new LinkProtocolException("a frame does not fit in the buffer");
         };
     }
 
-    /** Whether the engine wants something else than octets from outside. */
+    /** Returns whether the engine needs anything other than network input. */
     private boolean isBusy() {
         return switch (engine.getHandshakeStatus()) {
             case NEED_TASK, NEED_WRAP, NEED_UNWRAP_AGAIN -> true;

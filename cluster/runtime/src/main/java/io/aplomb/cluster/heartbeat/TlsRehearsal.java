@@ -12,13 +12,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/**
- * A handshake of the node with itself, in memory. The first one in a Java process loads hundreds of
- * classes; that is to be over before a thread depends on it that must not be held up.
- */
+/** Warms up TLS with an in-memory handshake of the node with itself. The first handshake in a JVM loads hundreds of classes, which must not happen on a latency-critical thread. */
 final class TlsRehearsal {
 
-    /** A handshake has far fewer steps; more would mean that it does not come to an end. */
+    /** Limit that detects a handshake that never finishes. A normal one takes far fewer steps. */
     private static final int MOST_STEPS = 100;
 
     private final SSLEngine client;
@@ -34,12 +31,7 @@ final class TlsRehearsal {
         toClient = ByteBuffer.allocate(size);
     }
 
-    /**
-     * Plays it.
-     *
-     * @throws GeneralSecurityException when the node would not even trust itself: its certificate
-     *     has ended, or is not of its authority
-     */
+    /** Runs the handshake. @throws GeneralSecurityException if the node does not trust its own certificate, because it has expired or was not issued by its CA */
     static void play(ClusterIdentity identity) throws GeneralSecurityException {
         SSLContext context =
                 ClusterTls.context(identity, identity.subject()::equals, InstantSource.system());
@@ -52,7 +44,7 @@ final class TlsRehearsal {
                                     rehearsal.server.getSession().getPeerCertificates()[0]);
         } catch (SSLException refused) {
             throw new GeneralSecurityException(
-                    "the certificate of this node is of no use: " + refused.getMessage(), refused);
+                    "this node's certificate is unusable: " + refused.getMessage(), refused);
         }
     }
 
@@ -66,10 +58,10 @@ final class TlsRehearsal {
                 return;
             }
         }
-        throw new SSLException("no end of the handshake");
+        throw new SSLException("the handshake does not finish");
     }
 
-    /** Does what the engine wants next; whether it wants nothing but input. */
+    /** Performs the engine's next step and returns whether it has finished handshaking. */
     private static boolean step(SSLEngine engine, ByteBuffer in, ByteBuffer out)
             throws SSLException {
         return switch (engine.getHandshakeStatus()) {

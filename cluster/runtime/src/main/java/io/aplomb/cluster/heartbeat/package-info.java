@@ -1,8 +1,4 @@
-/**
- * Links between the nodes of a cluster: who is there, and messages to those who are. {@link
- * io.aplomb.cluster.heartbeat.PeerWatch} decides, the rest brings it what happens.
- * docs/cluster-links.md.
- */
+/** Links between cluster nodes, which provide failure detection and messaging. {@link io.aplomb.cluster.heartbeat.PeerWatch} makes the decisions, and the other classes feed it events. See docs/cluster-links.md. */
 @NullMarked
 package io.aplomb.cluster.heartbeat;
 

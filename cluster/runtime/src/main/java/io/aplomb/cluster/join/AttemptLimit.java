@@ -4,10 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/**
- * How often tokens may be guessed: failures of the last minute count, of one address and of all.
- * Pure; for one thread at a time.
- */
+/** Rate limiter against token guessing. It counts the failures of the last minute, per address and in total. Not thread-safe. */
 final class AttemptLimit {
 
     private static final int MOST_OF_ONE = 5;
@@ -18,7 +15,7 @@ final class AttemptLimit {
 
     private final Deque<Failure> failures = new ArrayDeque<>();
 
-    /** Whether an address may try now. */
+    /** Returns whether an address may make an attempt now. */
     boolean allows(String address, long nowNs) {
         while (!failures.isEmpty() && nowNs - failures.element().atNs() > WINDOW_NS) {
             failures.remove();
@@ -27,12 +24,12 @@ final class AttemptLimit {
         return failures.size() < MOST_OF_ALL && ofOne < MOST_OF_ONE;
     }
 
-    /** It has tried and failed. */
+    /** Records a failed attempt. */
     void failed(String address, long nowNs) {
         failures.add(new Failure(address, nowNs));
     }
 
-    /** Its last attempt has not failed after all. */
+    /** Removes the most recent failure of an address, because that attempt succeeded. */
     void forgive(String address) {
         var newestFirst = failures.descendingIterator();
         while (newestFirst.hasNext()) {

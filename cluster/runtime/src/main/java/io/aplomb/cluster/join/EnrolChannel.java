@@ -9,16 +9,13 @@ import java.net.InetAddress;
 import java.time.Duration;
 import javax.net.ssl.SSLSocket;
 
-/**
- * A connection between two machines that trust each other. One request at a time; for one thread at
- * a time.
- */
+/** Connection between two mutually authenticated machines. It carries one request at a time. Not thread-safe. */
 public final class EnrolChannel implements Closeable {
 
-    /** Before trust: the numbers of a proof. */
+    /** Message size limit before authentication, which is enough for the numbers of a token proof. */
     static final int PROOF_BYTES = 8 << 10;
 
-    /** After it: a membership, or what a command printed. */
+    /** Message size limit after authentication, which is enough for a membership or the output of a command. */
     static final int MESSAGE_BYTES = 16 << 20;
 
     private final SSLSocket socket;
@@ -32,33 +29,24 @@ public final class EnrolChannel implements Closeable {
         this.out = new DataOutputStream(socket.getOutputStream());
     }
 
-    /** The name of the other machine, as it says. */
+    /** Returns the name that the peer gave for itself. */
     public String host() {
         return host;
     }
 
-    /** The address of this machine by which it reaches the other one. */
+    /** Returns the local address of the connection. */
     public InetAddress localAddress() {
         return socket.getLocalAddress();
     }
 
-    /**
-     * Asks the other machine.
-     *
-     * @param limit for the answer
-     * @throws IOException when there is none in time; the channel is of no use after that
-     */
+    /** Sends a request and waits for the reply. @param limit the timeout for the reply @throws IOException on timeout or connection failure, after which the channel is unusable */
     public EnrolReply ask(EnrolRequest request, Duration limit) throws IOException {
         socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
         send(EnrolCodec.encode(request));
         return EnrolCodec.reply(receive(MESSAGE_BYTES));
     }
 
-    /**
-     * Answers requests until the other machine has no more.
-     *
-     * @param idle longest time between two
-     */
+    /** Serves requests until the peer closes the connection. @param idle the maximum time between two requests */
     void serve(EnrolHandler handler, Duration idle) throws IOException {
         socket.setSoTimeout(Math.toIntExact(idle.toMillis()));
         while (true) {
@@ -87,10 +75,11 @@ public final class EnrolChannel implements Closeable {
 
     void send(byte[] message) throws IOException {
         if (message.length > MESSAGE_BYTES) {
-            throw new IOException("a message of " + message.length + " octets");
+            throw new IOException("invalid message length: " + message.length + " bytes");
         }
         byte[] whole =
-                EnrolCodec.octets(framed -> EnrolCodec.bytes(framed, message)); // in one record
+                // send as a single TLS record
+                EnrolCodec.octets(framed -> EnrolCodec.bytes(framed, message));
         out.write(whole);
         out.flush();
     }
@@ -99,11 +88,11 @@ public final class EnrolChannel implements Closeable {
         int length = in.readInt();
         if (length < 0 || length > most) {
             throw new EnrolException(
-                    EnrolException.Reason.PROTOCOL, "a message of " + length + " octets");
+                    EnrolException.Reason.PROTOCOL, "invalid message length: " + length + " bytes");
         }
-        byte[] message = in.readNBytes(length); // takes memory as the octets come
+        byte[] message = in.readNBytes(length); // allocates memory only as data arrives
         if (message.length < length) {
-            throw new EOFException("the other machine has closed");
+            throw new EOFException("the peer closed the connection");
         }
         return message;
     }

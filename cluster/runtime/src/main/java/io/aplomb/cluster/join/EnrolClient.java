@@ -13,13 +13,10 @@ import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLSocket;
 
-/**
- * Talks to another machine's {@link EnrolServer}: {@code pcs host auth} with a token once, all else
- * by what is known since. Blocks; any thread.
- */
+/** Client for another machine's {@link EnrolServer}. {@code pcs host auth} authenticates once with a token; later connections rely on the stored certificate fingerprints. <p>Thread-safe. Calls block. */
 public final class EnrolClient {
 
-    /** As pcsd's. */
+    /** The default port, the same as that of pcsd. */
     public static final int PORT = 2224;
 
     private static final int CONNECT_MS = 5_000;
@@ -30,22 +27,14 @@ public final class EnrolClient {
     private final HostIdentity identity;
     private final KnownHosts hosts;
 
-    /**
-     * @param self this machine's name
-     * @param state its state directory
-     */
+    /** Creates a client. @param self this machine's name @param state this machine's state directory */
     public EnrolClient(String self, Path state) throws IOException {
         this.self = self;
         this.identity = HostIdentity.of(state);
         this.hosts = new KnownHosts(state);
     }
 
-    /**
-     * Connects to a machine that is known.
-     *
-     * @throws EnrolException UNKNOWN when one of both does not know the other; OTHER_MACHINE when
-     *     another one answers there
-     */
+    /** Connects to a known host. @throws EnrolException with UNKNOWN if either machine does not know the other, or OTHER_MACHINE if the peer presents a different certificate */
     public EnrolChannel connect(String host, InetSocketAddress at) throws IOException {
         Optional<String> known = hosts.fingerprint(host);
         if (known.isEmpty()) {
@@ -58,8 +47,8 @@ public final class EnrolClient {
                         throw new EnrolException(
                                 Reason.OTHER_MACHINE,
                                 host
-                                        + " shows another certificate than before; if it was"
-                                        + " installed anew: pcs host deauth "
+                                        + " presents a different certificate than before; if it was"
+ + " reinstalled, run pcs host deauth "
                                         + host
                                         + ", then pcs host auth "
                                         + host);
@@ -68,12 +57,7 @@ public final class EnrolClient {
                 });
     }
 
-    /**
-     * Makes this machine and another known to each other, by a token that both have. Known machines
-     * may be authenticated again.
-     *
-     * @throws EnrolException WRONG_TOKEN, TOO_MANY_ATTEMPTS
-     */
+    /** Authenticates this machine and another to each other with a shared token. A known host may be authenticated again. @throws EnrolException with WRONG_TOKEN or TOO_MANY_ATTEMPTS */
     public EnrolChannel authenticate(String host, InetSocketAddress at, String token)
             throws IOException {
         if (token.isEmpty()) {
@@ -88,14 +72,7 @@ public final class EnrolClient {
                 });
     }
 
-    /**
-     * Asks a member to let this machine into its cluster, and then answers what it asks.
-     *
-     * @param member authenticated
-     * @param handler does what the member wants of this machine
-     * @return {@link EnrolReply.Refused} with the reason, or {@link EnrolReply.Done} when the
-     *     member had no more requests
-     */
+    /** Asks a member to admit this machine to its cluster, and then serves the member's requests. @param member an authenticated channel to the member @param handler handles the member's requests @return {@link EnrolReply.Refused} with the reason, or {@link EnrolReply.Done} once the member has no more requests */
     public EnrolReply join(EnrolChannel member, EnrolRequest.Join request, EnrolHandler handler)
             throws IOException {
         EnrolReply reply = member.ask(request, IDLE);
@@ -105,7 +82,7 @@ public final class EnrolClient {
         return reply;
     }
 
-    /** What is done on a new connection. */
+    /** Handshake to perform on a new connection. */
     private interface Opening {
         void run(EnrolChannel channel) throws IOException, GeneralSecurityException;
     }
@@ -140,7 +117,7 @@ public final class EnrolClient {
         }
     }
 
-    /** Says who we are; gives the other machine's name. */
+    /** Sends this machine's name and returns the peer's name. */
     private String say(EnrolChannel channel, String host, Optional<String> token)
             throws IOException {
         channel.send(new EnrolOpening(self, token).encoded());
@@ -174,7 +151,7 @@ public final class EnrolClient {
                 Reason.UNKNOWN,
                 "this machine and "
                         + host
-                        + " do not know each other; make them known: pcs host auth "
+                        + " are not authenticated to each other; run pcs host auth "
                         + host);
     }
 
@@ -184,15 +161,15 @@ public final class EnrolClient {
             case WRONG_TOKEN ->
                     new EnrolException(
                             reason,
-                            "the token is not one that "
+                            "the token was rejected by "
                                     + host
-                                    + " accepts: wrong, used up or too old; make one there: aplomb"
-                                    + " cluster token");
+                                    + ": it is wrong, already used or expired; create one on that host with"
+ + " aplomb cluster token");
             case TOO_MANY_ATTEMPTS ->
                     new EnrolException(
-                            reason, host + ": too many attempts have failed; wait a minute");
+                            reason, host + ": too many failed attempts; wait a minute");
             case OTHER_MACHINE, PROTOCOL ->
-                    new EnrolException(reason, host + " does not speak as Aplomb does");
+                    new EnrolException(reason, host + " does not use Aplomb's protocol");
         };
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Requests and replies as octets: a type, then fields in order, each with its length. */
+/** Binary codec for requests and replies. A message is a type byte followed by its fields in order; variable-length fields have a length prefix. */
 final class EnrolCodec {
 
     private static final int MOST_WORDS = 10_000;
@@ -81,7 +81,7 @@ final class EnrolCodec {
                                     new EnrolRequest.Join(
                                             text(in), texts(in), in.readInt(), in.readInt());
                             case 10 -> introduce(texts(in), texts(in));
-                            default -> throw new IOException("an unknown request");
+                            default -> throw new IOException("unknown request type");
                         });
     }
 
@@ -153,7 +153,7 @@ final class EnrolCodec {
                             case 3 -> new EnrolReply.Done();
                             case 4 -> new EnrolReply.Refused(text(in));
                             case 5 -> new EnrolReply.Output(in.readInt(), text(in), text(in));
-                            default -> throw new IOException("an unknown reply");
+                            default -> throw new IOException("unknown reply type");
                         });
     }
 
@@ -177,7 +177,7 @@ final class EnrolCodec {
     private static List<String> texts(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > MOST_WORDS) {
-            throw new IOException("too many words");
+            throw new IOException("invalid list length");
         }
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -193,18 +193,18 @@ final class EnrolCodec {
 
     static byte[] bytes(DataInputStream in) throws IOException {
         int length = in.readInt();
-        if (length < 0 || length > in.available()) { // all of a frame is in memory
-            throw new EOFException("a field longer than its frame");
+        if (length < 0 || length > in.available()) { // the whole frame is in memory
+            throw new EOFException("a field is longer than its frame");
         }
         return in.readNBytes(length);
     }
 
-    /** Writes fields. */
+    /** Writes the fields of a message. */
     interface Writer {
         void write(DataOutputStream out) throws IOException;
     }
 
-    /** Reads fields. */
+    /** Reads the fields of a message. */
     interface Reader<T> {
         T read(DataInputStream in) throws IOException;
     }
@@ -214,17 +214,17 @@ final class EnrolCodec {
         try (var out = new DataOutputStream(octets)) {
             writer.write(out);
         } catch (IOException impossible) {
-            throw new IllegalStateException("memory does not fail", impossible);
+            throw new IllegalStateException("an in-memory stream cannot fail", impossible);
         }
         return octets.toByteArray();
     }
 
-    /** All octets, and no more, make up the value. */
+    /** Decodes a value that must consume the input exactly. */
     static <T> T read(byte[] octets, Reader<T> reader) throws IOException {
         try (var in = new DataInputStream(new ByteArrayInputStream(octets))) {
             T value = reader.read(in);
             if (in.available() > 0) {
-                throw new IOException("more octets than fields");
+                throw new IOException("unexpected bytes after the last field");
             }
             return value;
         }

@@ -2,21 +2,21 @@ package io.aplomb.cluster.join;
 
 import java.io.IOException;
 
-/** Two machines could not agree; the message is for a person. */
+/** Thrown when authentication between two machines fails. The message is suitable for the operator. */
 public final class EnrolException extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** Why. */
+    /** The cause of the failure. */
     public enum Reason {
-        /** The machines do not know each other, and a token is needed. */
+        /** The machines do not know each other, so a token is required. */
         UNKNOWN,
-        /** The token is wrong, used up, or too old. */
+        /** The token is wrong, already used or expired. */
         WRONG_TOKEN,
-        /** Too many attempts have failed; wait a minute. */
+        /** Too many attempts have failed in the last minute. */
         TOO_MANY_ATTEMPTS,
-        /** The machine shows another certificate than the one known. */
+        /** The peer presents a certificate that differs from the known one. */
         OTHER_MACHINE,
-        /** What came is not our protocol, or of a version we do not have. */
+        /** The peer uses a different protocol or an unsupported version. */
         PROTOCOL
     }
 
@@ -27,7 +27,7 @@ public final class EnrolException extends IOException {
         this.reason = reason;
     }
 
-    /** Why. */
+    /** The cause of the failure. */
     public Reason reason() {
         return reason;
     }

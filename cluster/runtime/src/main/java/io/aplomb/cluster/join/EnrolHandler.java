@@ -2,23 +2,12 @@ package io.aplomb.cluster.join;
 
 import java.io.IOException;
 
-/** What a machine does for others that it trusts. Called on a virtual thread each; may block. */
+/** Handler for requests from authenticated machines. Each connection calls it on its own virtual thread, so methods may block. */
 public interface EnrolHandler {
 
-    /**
-     * Does what is asked.
-     *
-     * @param host which asks
-     * @return {@link EnrolReply.Refused} when it cannot be done
-     */
+    /** Handles a request. @param host the name of the requesting machine @return the reply, which is {@link EnrolReply.Refused} if the request cannot be fulfilled */
     EnrolReply answer(EnrolRequest request, String host);
 
-    /**
-     * A machine wants in, and {@link EnrolReply.Done} was answered: ask it for its key, and give it
-     * what it needs. The channel is closed afterwards.
-     *
-     * @param machine answers requests now
-     * @throws IOException when it does not answer any more
-     */
+    /** Admits a machine whose join request was answered with {@link EnrolReply.Done}: requests its key and sends it what it needs to become a node. The channel is closed afterwards. @param machine the channel to the joining machine, which now serves requests @throws IOException if the machine stops responding */
     default void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {}
 }

@@ -4,22 +4,22 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * First words on a connection.
+ * First message on a connection.
  *
  * <pre>
  *   client                                server
- *   Opening(name, token's name or none)
- *                                         Verdict(ok or why not, name)
+ *   Hello(name, optional token name)
+ *                                         Verdict(ok or reason, name)
  *   with a token:
  *   first message of the proof            first message
  *   second                                second
  *   confirmation
- *                                         Verdict(ok or why not, name), confirmation
+ *                                         Verdict(ok or reason, name), confirmation
  * </pre>
  *
- * @param host the client's own name
- * @param token the name of the token that both are to prove; none when the client says that the
- *     server knows it
+ * @param host the client's name
+ * @param token the name of the token that both sides must prove, or empty if the client expects the
+ *     server to know it already
  */
 record EnrolOpening(String host, Optional<String> token) {
 
@@ -41,7 +41,7 @@ record EnrolOpening(String host, Optional<String> token) {
                 in -> {
                     if (in.readUnsignedByte() != VERSION) {
                         throw new EnrolException(
-                                EnrolException.Reason.PROTOCOL, "another version of Aplomb");
+                                EnrolException.Reason.PROTOCOL, "the peer runs an incompatible version of Aplomb");
                     }
                     String host = EnrolCodec.text(in);
                     boolean withToken = in.readBoolean();
@@ -51,13 +51,7 @@ record EnrolOpening(String host, Optional<String> token) {
                 });
     }
 
-    /**
-     * What the server says to it.
-     *
-     * @param refusal why not; empty for yes
-     * @param host the server's own name
-     * @param confirmation of the proof; empty before it
-     */
+    /** The server's reply. @param refusal the reason for rejection, or empty if accepted @param host the server's name @param confirmation the server's confirmation of the proof, or empty before the proof */
     record Verdict(Optional<EnrolException.Reason> refusal, String host, byte[] confirmation) {
 
         byte[] encoded() {

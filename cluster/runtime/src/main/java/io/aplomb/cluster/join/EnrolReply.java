@@ -1,29 +1,21 @@
 package io.aplomb.cluster.join;
 
-/** What the other machine answers. */
+/** Reply to an {@link EnrolRequest}. */
 public sealed interface EnrolReply {
 
-    /**
-     * How a machine stands.
-     *
-     * @param host its own name
-     * @param version of Aplomb
-     * @param cluster which it is set up for; empty for none
-     * @param running whether its node runs
-     * @param enabled whether it starts with the machine
-     */
+    /** Status of a machine. @param host its name @param version its Aplomb version @param cluster the cluster that it is configured for, or empty for none @param running whether its node is running @param enabled whether its node starts at boot */
     record Status(String host, String version, String cluster, boolean running, boolean enabled)
             implements EnrolReply {}
 
-    /** The request for a certificate (PKCS #10, DER). */
+    /** A certificate signing request (PKCS #10, DER). */
     record Key(byte[] request) implements EnrolReply {}
 
-    /** It is done. */
+    /** The request succeeded. */
     record Done() implements EnrolReply {}
 
-    /** It cannot be done; the reason is for a person. */
+    /** The request was rejected, with a human-readable reason. */
     record Refused(String reason) implements EnrolReply {}
 
-    /** What a command line gave. */
+    /** Exit code and output of a command line. */
     record Output(int exit, String output, String errors) implements EnrolReply {}
 }

@@ -4,74 +4,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a machine asks of another that trusts it. */
+/** Request from one machine to another that trusts it. */
 public sealed interface EnrolRequest {
 
-    /** How do you stand? Answered by {@link EnrolReply.Status}. */
+    /** Queries the machine's status. The reply is {@link EnrolReply.Status}. */
     record Status() implements EnrolRequest {}
 
-    /**
-     * Make a key, for a node of this name. Answered by {@link EnrolReply.Key}; the private part
-     * stays where it is made, until {@link Prepare} comes with the certificate.
-     */
+    /** Generates a key pair for the named node. The reply is {@link EnrolReply.Key}. The private key never leaves the machine, which keeps it for the certificate that {@link Prepare} delivers. */
     record NewKey(String node) implements EnrolRequest {}
 
-    /**
-     * Become a node. Answered by {@link EnrolReply.Done}.
-     *
-     * @param certificate of the node, for the key that it made; DER
-     * @param authority of the cluster; DER
-     * @param authorityKey authority with its key ({@code ClusterAuthority.encoded}), for a node
-     *     that may let others in
-     * @param membership who belongs to the cluster, as the node understands it
-     */
+    /** Configures the machine as a node. The reply is {@link EnrolReply.Done}. @param certificate the node's certificate for the key that it generated, in DER @param authority the cluster's CA certificate, in DER @param authorityKey the CA with its private key ({@code ClusterAuthority.encoded}), for a node that may admit others @param membership the encoded cluster membership */
     record Prepare(
             byte[] certificate, byte[] authority, Optional<byte[]> authorityKey, byte[] membership)
             implements EnrolRequest {}
 
-    /** Start the node. */
+    /** Starts the node. */
     record Start() implements EnrolRequest {}
 
-    /** Stop the node. */
+    /** Stops the node. */
     record Stop() implements EnrolRequest {}
 
-    /** Have the node start with the machine, or not. */
+    /** Enables or disables starting the node at boot. */
     record Enable(boolean on) implements EnrolRequest {}
 
-    /** Forget the cluster, and all of its state. */
+    /** Removes the cluster configuration and all state from the machine. */
     record Destroy() implements EnrolRequest {}
 
-    /**
-     * Know these machines, which the one that asks knows: names and fingerprints. Whom the other
-     * one knows already he keeps as he is.
-     */
+    /** Passes on the sender's known hosts, as fingerprints by name. The receiver keeps its existing entries unchanged. */
     record Introduce(Map<String, String> hosts) implements EnrolRequest {
-        /** Keeps a copy. */
+        /** Makes an immutable copy. */
         public Introduce {
             hosts = Map.copyOf(hosts);
         }
     }
 
-    /** Carry out a command line. Answered by {@link EnrolReply.Output}. */
+    /** Executes a command line. The reply is {@link EnrolReply.Output}. */
     record Forward(List<String> words) implements EnrolRequest {
-        /** Keeps a copy. */
+        /** Makes an immutable copy. */
         public Forward {
             words = List.copyOf(words);
         }
     }
 
-    /**
-     * Let me in, and ask me for what you need: after {@link EnrolReply.Done} the roles are
-     * exchanged.
-     *
-     * @param node the name wanted
-     * @param addresses one for each network
-     * @param linkPort of the links
-     * @param storePort of the store
-     */
+    /** Asks to join the receiver's cluster. After the reply {@link EnrolReply.Done}, client and server swap roles. @param node the requested node name @param addresses one address per network @param linkPort the port for heartbeat links @param storePort the port for the replicated store */
     record Join(String node, List<String> addresses, int linkPort, int storePort)
             implements EnrolRequest {
-        /** Keeps a copy. */
+        /** Makes an immutable copy. */
         public Join {
             addresses = List.copyOf(addresses);
         }

@@ -29,21 +29,17 @@ import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Listens for machines that want to make this one a node, or that want to join the cluster of this
- * one. Serves only who is known by his certificate or proves a token; each connection has a virtual
- * thread.
- */
+/** Server for machines that want to configure this one as a node or to join its cluster. It serves only clients that have a known certificate or prove possession of a token. Each connection runs on its own virtual thread. <p>Thread-safe. */
 public final class EnrolServer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolServer.class);
 
-    /** Connections at a time; more are closed at once. */
+    /** Limit on concurrent connections. Further ones are closed immediately. */
     private static final int MOST_CONNECTIONS = 64;
 
     private static final int BACKLOG = 64;
 
-    /** From the connection to trust, whatever the other end does with the time. */
+    /** Deadline from accept to completed authentication, regardless of the peer's activity. */
     private static final long OPENING_S = 15;
 
     private static final long PAUSE_NS = 100_000_000;
@@ -59,7 +55,7 @@ public final class EnrolServer implements Closeable {
     private final AttemptLimit limit = new AttemptLimit();
     private final Semaphore free = new Semaphore(MOST_CONNECTIONS);
 
-    /** Below TLS: a thread that waits in TLS cannot keep another from closing these. */
+    /** The underlying TCP sockets. A thread blocked in TLS cannot prevent another from closing these. */
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     private final ScheduledExecutorService deadlines =
@@ -77,13 +73,7 @@ public final class EnrolServer implements Closeable {
         this.listening = new ServerSocket();
     }
 
-    /**
-     * Starts.
-     *
-     * @param self this machine's name
-     * @param at where; port 0 for any
-     * @throws IOException when that cannot be listened at, or the state directory cannot be used
-     */
+    /** Starts a server. @param self this machine's name @param at the listen address; port 0 selects a free port @throws IOException if the address cannot be bound or the state directory is unusable */
     public static EnrolServer start(
             String self, Path state, InetSocketAddress at, EnrolTokens tokens, EnrolHandler handler)
             throws IOException {
@@ -104,7 +94,7 @@ public final class EnrolServer implements Closeable {
         }
     }
 
-    /** Where it listens. */
+    /** Returns the listen address. */
     public InetSocketAddress address() {
         return (InetSocketAddress) listening.getLocalSocketAddress();
     }
@@ -119,10 +109,10 @@ public final class EnrolServer implements Closeable {
                     socket.close();
                 }
             } catch (SocketException closed) {
-                LOG.debug("no more connections: {}", closed.getMessage());
+                LOG.debug("no longer accepting connections: {}", closed.getMessage());
             } catch (IOException failed) {
                 LOG.warn("a connection could not be accepted: {}", failed.getMessage());
-                LockSupport.parkNanos(PAUSE_NS); // no descriptor left, perhaps
+                LockSupport.parkNanos(PAUSE_NS); // possibly out of file descriptors
             }
         }
     }
@@ -156,7 +146,7 @@ public final class EnrolServer implements Closeable {
     private boolean trusted(EnrolChannel channel) throws IOException, GeneralSecurityException {
         EnrolOpening opening = EnrolOpening.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
         if (!NodeSubject.isName(opening.host())) {
-            throw new EnrolException(Reason.PROTOCOL, "a machine without a name");
+            throw new EnrolException(Reason.PROTOCOL, "the peer sent an invalid host name");
         }
         Optional<Reason> refusal =
                 opening.token().isPresent()
@@ -174,7 +164,8 @@ public final class EnrolServer implements Closeable {
 
     private Optional<Reason> proven(EnrolChannel channel, String host, String tokenName)
             throws IOException, GeneralSecurityException {
-        // Counted as failed from the beginning, so that many at once are no way round the limit.
+        // Count the attempt as failed up front, so that concurrent attempts cannot bypass the
+        // limit.
         if (!attempt(remote(channel))) {
             return told(channel, Optional.of(Reason.TOO_MANY_ATTEMPTS));
         }
@@ -201,11 +192,11 @@ public final class EnrolServer implements Closeable {
         hosts.add(host, EnrolTls.fingerprint(channel.socket()));
         succeeded(remote(channel));
         channel.send(new Verdict(Optional.empty(), self, proof.confirmation(key)).encoded());
-        LOG.info("{} ({}) is known from now on", host, remote(channel));
+        LOG.info("{} ({}) is now authenticated", host, remote(channel));
         return Optional.empty();
     }
 
-    /** Of two machines that prove one token at the same time, one is let in. */
+    /** Consumes a token. If two machines prove the same one-time token concurrently, only one succeeds. */
     private synchronized boolean claim(String token, String name) throws IOException {
         if (!tokens.accepted(name).equals(Optional.of(token))) {
             return false;
@@ -241,11 +232,11 @@ public final class EnrolServer implements Closeable {
         try {
             socket.close();
         } catch (IOException gone) {
-            LOG.debug("a connection was gone already: {}", gone.getMessage());
+            LOG.debug("a connection was already closed: {}", gone.getMessage());
         }
     }
 
-    /** Ends; requests under way lose their connection. */
+    /** Stops the server and closes the connections of requests in progress. */
     @Override
     public void close() throws IOException {
         listening.close();

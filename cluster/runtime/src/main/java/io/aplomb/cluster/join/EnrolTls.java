@@ -11,11 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
-/**
- * TLS between machines that do not know each other yet: both show a certificate that they made
- * themselves, and whether to believe it is decided after the handshake, by its fingerprint or by a
- * token.
- */
+/** TLS setup for machines that may not know each other yet. Both present self-signed certificates, and trust is decided after the handshake, by fingerprint or by token. */
 final class EnrolTls {
 
     private static final String LABEL = "EXPORTER-aplomb-enrol";
@@ -28,13 +24,13 @@ final class EnrolTls {
                 ClusterTls.keyManager(host.key(), host.certificate()), new TrustEverybody());
     }
 
-    /** The fingerprint of the other end, which has proved that it has the key. */
+    /** Returns the fingerprint of the peer, which has proved possession of the key in the handshake. */
     static String fingerprint(SSLSocket socket) throws SSLException {
         return HostIdentity.fingerprint(
                 (X509Certificate) socket.getSession().getPeerCertificates()[0]);
     }
 
-    /** The same for both ends of one connection, and for no other (RFC 8446, 7.5). */
+    /** Returns exported keying material, which is identical at both ends and unique to the connection (RFC 8446, 7.5). */
     static byte[] exported(SSLSocket socket) throws SSLException {
         return ((ExtendedSSLSession) socket.getSession())
                 .exportKeyingMaterialData(

@@ -4,14 +4,11 @@ import java.security.SecureRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A secret that two machines share for a moment. One that we make is {@code apl-NAME-SECRET}: the
- * name may be known to all and finds the token among several, the secret has 130 bits. One that a
- * person chooses has no name.
- */
+/** Generates the short-lived secrets with which two machines authenticate each other. A generated token has the form {@code apl-NAME-SECRET}. The name is public and identifies the token; the secret has 130 bits. A token chosen by an operator has no name. */
 final class EnrolToken {
 
-    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789"; // none like another
+    // no look-alike characters
+    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
     private static final int NAME_LETTERS = 6;
     private static final int SECRET_LETTERS = 26;
 
@@ -27,7 +24,7 @@ final class EnrolToken {
         return "apl-" + letters(NAME_LETTERS) + "-" + letters(SECRET_LETTERS);
     }
 
-    /** The name of a token; empty when it has none. */
+    /** Returns the name of a token, or an empty string if it has none. */
     static String name(String token) {
         Matcher made = MADE.matcher(token);
         return made.matches() ? made.group(1) : "";

@@ -15,19 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The tokens of a machine. Thread-safe within a process; files are read anew each time.
- *
- * <p>Accepted from others: those in {@code STATE/enrol.token}, each once and until its time is
- * over; then {@code $APLOMB_TOKEN} and {@code /etc/aplomb/token}, by which a system that installs
- * machines makes them known to each other, for any number of machines.
- *
- * <p>Shown to others: what is given with the command, {@code $APLOMB_TOKEN}, the line of that host
- * or of {@code *} in {@code STATE/tokens}, {@code /etc/aplomb/token}.
- */
+/** Store of a machine's authentication tokens. Thread-safe within a process; the files are read on every call. <p>Incoming: the tokens in {@code STATE/enrol.token} are accepted once each, until they expire. {@code $APLOMB_TOKEN} and {@code /etc/aplomb/token} are accepted from any number of machines, so that a provisioning system can authenticate machines to each other. <p>Outgoing, in order of precedence: the token on the command line, {@code $APLOMB_TOKEN}, the line for the host or for {@code *} in {@code STATE/tokens}, and {@code /etc/aplomb/token}. */
 public final class EnrolTokens {
 
-    /** Where an installation leaves a token for all its machines. */
+    /** File in which a provisioning system places a token shared by all its machines. */
     public static final Path PROVISIONED = Path.of("/etc/aplomb/token");
 
     private static final String VARIABLE = "APLOMB_TOKEN";
@@ -40,11 +31,7 @@ public final class EnrolTokens {
     private final Map<String, String> environment;
     private final InstantSource clock;
 
-    /**
-     * @param state of this machine
-     * @param provisioned {@link #PROVISIONED} but in tests
-     * @param environment of this process
-     */
+    /** Creates a store. @param state this machine's state directory @param provisioned {@link #PROVISIONED}, except in tests @param environment the environment of this process */
     public EnrolTokens(
             Path state, Path provisioned, Map<String, String> environment, InstantSource clock) {
         this.state = state;
@@ -53,31 +40,27 @@ public final class EnrolTokens {
         this.clock = clock;
     }
 
-    /** A token in the one-time file. */
+    /** An entry of the one-time token file. */
     private record OneTime(String token, Instant until) {
         String line() {
             return until.equals(Instant.MAX) ? token + "\n" : token + " " + until + "\n";
         }
     }
 
-    /**
-     * Makes a token that lets one machine in.
-     *
-     * @param life after which it is of no use
-     */
+    /** Creates a token that admits one machine. @param life the time until the token expires */
     public synchronized String make(Duration life) throws IOException {
         String token = EnrolToken.make();
         List<OneTime> all = new ArrayList<>(oneTime());
         if (all.size() >= MOST_TOKENS) {
             throw new IOException(
-                    all.size() + " tokens wait for a machine already: " + oneTimeFile());
+                    all.size() + " unused tokens already exist: " + oneTimeFile());
         }
         all.add(new OneTime(token, clock.instant().plus(life)));
         write(all);
         return token;
     }
 
-    /** The token of a name that is accepted now; without a name the one provisioned. */
+    /** Returns the currently valid token with the given name. An empty name selects a token that an operator chose. */
     synchronized Optional<String> accepted(String name) throws IOException {
         List<String> candidates = new ArrayList<>();
         oneTime().forEach(one -> candidates.add(one.token()));
@@ -86,7 +69,7 @@ public final class EnrolTokens {
         return candidates.stream().filter(token -> EnrolToken.name(token).equals(name)).findFirst();
     }
 
-    /** A token has done its service. */
+    /** Marks a token as used, which removes it if it is a one-time token. */
     synchronized void used(String token) throws IOException {
         List<OneTime> all = oneTime();
         List<OneTime> rest = all.stream().filter(one -> !one.token().equals(token)).toList();
@@ -95,11 +78,7 @@ public final class EnrolTokens {
         }
     }
 
-    /**
-     * What to show to another machine; empty when there is nothing.
-     *
-     * @param given with the command
-     */
+    /** Returns the token to present to a host, or empty if there is none. @param given the token from the command line */
     public synchronized Optional<String> outgoing(Optional<String> given, String host)
             throws IOException {
         if (given.isPresent()) {
@@ -136,7 +115,7 @@ public final class EnrolTokens {
         List<OneTime> all = new ArrayList<>();
         for (String line : lines(oneTimeFile())) {
             String[] words = line.split("\\s+");
-            // A person may write a token there too, without a time.
+            // An operator may also add a token without an expiry time.
             Instant until = words.length > 1 ? time(words[1]) : Instant.MAX;
             if (until.isAfter(now)) {
                 all.add(new OneTime(words[0], until));
@@ -149,7 +128,7 @@ public final class EnrolTokens {
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException damaged) {
-            throw new IOException(oneTimeFile() + ": " + text + " is no time", damaged);
+            throw new IOException(oneTimeFile() + ": " + text + " is not a valid time", damaged);
         }
     }
 
@@ -167,7 +146,7 @@ public final class EnrolTokens {
         return state.resolve(ONE_TIME_FILE);
     }
 
-    /** Lines with something in them, but for comments. */
+    /** Returns the lines of a file that are neither blank nor comments. */
     private static List<String> lines(Path file) throws IOException {
         try {
             return Files.readString(file)

@@ -13,24 +13,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The machines that a machine trusts: {@code STATE/known-hosts}, a line each with name and
- * fingerprint. Thread-safe within a process; the file is read anew each time.
- */
+/** The machines that this one trusts, stored in {@code STATE/known-hosts} as one name and fingerprint per line. Thread-safe within a process; the file is read on every call. */
 public final class KnownHosts {
 
     private static final String FILE = "known-hosts";
 
     private final Path file;
 
-    /**
-     * @param state of this machine
-     */
+    /** Creates an instance for the given state directory. */
     public KnownHosts(Path state) {
         file = state.resolve(FILE);
     }
 
-    /** Fingerprints by name. */
+    /** Returns the fingerprints by host name. */
     public synchronized Map<String, String> all() throws IOException {
         Map<String, String> hosts = new LinkedHashMap<>();
         try {
@@ -46,25 +41,25 @@ public final class KnownHosts {
         return Collections.unmodifiableMap(hosts);
     }
 
-    /** The fingerprint of a machine. */
+    /** Returns the fingerprint of a host. */
     public Optional<String> fingerprint(String name) throws IOException {
         return Optional.ofNullable(all().get(name));
     }
 
-    /** Whether a machine of that fingerprint is trusted, under whatever name. */
+    /** Returns whether a host with this fingerprint is trusted under any name. */
     public boolean trusts(String fingerprint) throws IOException {
         return all().containsValue(fingerprint);
     }
 
-    /** Trusts a machine from now on; an older fingerprint of that name is forgotten. */
+    /** Trusts a host, replacing any previous fingerprint for its name. */
     public synchronized void add(String name, String fingerprint) throws IOException {
-        Check.argument(NodeSubject.isName(name), "no name of a host: " + name);
+        Check.argument(NodeSubject.isName(name), "invalid host name: " + name);
         Map<String, String> hosts = new LinkedHashMap<>(all());
         hosts.put(name, fingerprint);
         write(hosts);
     }
 
-    /** Trusts those of these machines whose names are new; the others stay as they are. */
+    /** Trusts the given hosts whose names are new. Existing entries are not changed. */
     public synchronized void addNew(Map<String, String> introduced) throws IOException {
         Map<String, String> hosts = new LinkedHashMap<>(all());
         introduced.forEach(
@@ -77,7 +72,7 @@ public final class KnownHosts {
         write(hosts);
     }
 
-    /** Trusts it no longer; whether it was trusted. */
+    /** Removes a host and returns whether it was trusted. */
     public synchronized boolean remove(String name) throws IOException {
         Map<String, String> hosts = new LinkedHashMap<>(all());
         boolean known = hosts.remove(name) != null;

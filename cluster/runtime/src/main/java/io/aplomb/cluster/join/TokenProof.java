@@ -15,25 +15,10 @@ import org.bouncycastle.crypto.agreement.jpake.JPAKEPrimeOrderGroups;
 import org.bouncycastle.crypto.agreement.jpake.JPAKERound1Payload;
 import org.bouncycastle.crypto.agreement.jpake.JPAKERound2Payload;
 
-/**
- * Both ends of a connection prove that they know the same token, without telling it. Pure but for
- * chance; one for each end and connection.
- *
- * <h2>Why not simply a hash over token and nonce</h2>
- *
- * People choose short tokens, and whoever stands in the middle could try all words on the hash at
- * leisure. With J-PAKE (RFC 8236) each connection gives him one guess, and tells nothing else.
- *
- * <h2>What binds the proof to the connection</h2>
- *
- * The key of J-PAKE confirms ({@link #confirmation}) a value that both ends export from their TLS
- * connection (RFC 8446, 7.5): who ends TLS in the middle has two connections with two values, and
- * what one end confirms is wrong for the other. The client confirms first, so a machine that only
- * claims to be the server has had its one guess before it sees anything.
- */
+/** Mutual proof that both ends of a connection know the same token, without revealing it. It does no I/O. Each end uses one instance per connection. <h2>Why a hash of token and nonce is not enough</h2> Operators choose short tokens, so a man in the middle could run an offline dictionary attack on the hash. With J-PAKE (RFC 8236), an attacker gets one guess per connection and learns nothing else. <h2>Channel binding</h2> Each end uses the J-PAKE key to authenticate ({@link #confirmation}) a value exported from its TLS connection (RFC 8446, 7.5). An attacker that terminates TLS in the middle has two connections with different values, so neither end accepts the other's confirmation. The client confirms first, so a fake server has used its one guess before it sees anything. */
 final class TokenProof {
 
-    /** Which end. */
+    /** The end of the connection. */
     enum Role {
         CLIENT,
         SERVER;
@@ -47,7 +32,7 @@ final class TokenProof {
         }
     }
 
-    /** A number of the group has 384 octets. */
+    /** Size limit for an encoded number. A group element takes 384 bytes. */
     private static final int MOST_NUMBER_BYTES = 400;
 
     private static final int KNOWLEDGE_PROOF_NUMBERS = 2;
@@ -57,10 +42,7 @@ final class TokenProof {
     private final byte[] channel;
     private final JPAKEParticipant participant;
 
-    /**
-     * @param token known to both; not empty
-     * @param channel what both export from their TLS connection
-     */
+    /** Creates one end of a proof. @param token the shared token, which must not be empty @param channel the keying material exported from the TLS connection */
     TokenProof(Role role, String token, byte[] channel) {
         this.role = role;
         this.channel = channel.clone();
@@ -69,7 +51,7 @@ final class TokenProof {
                         role.id(), token.toCharArray(), JPAKEPrimeOrderGroups.NIST_3072);
     }
 
-    /** The first message of this end. */
+    /** Returns this end's first message. */
     byte[] first() {
         JPAKERound1Payload round = participant.createRound1PayloadToSend();
         return EnrolCodec.octets(
@@ -81,7 +63,7 @@ final class TokenProof {
                 });
     }
 
-    /** Takes the first message of the other end; gives the second of this. */
+    /** Validates the peer's first message and returns this end's second. */
     byte[] second(byte[] first) throws IOException, GeneralSecurityException {
         JPAKERound1Payload other =
                 EnrolCodec.read(
@@ -96,7 +78,7 @@ final class TokenProof {
         try {
             participant.validateRound1PayloadReceived(other);
         } catch (CryptoException refused) {
-            throw new GeneralSecurityException("the first message proves nothing", refused);
+            throw new GeneralSecurityException("invalid proof in the first message", refused);
         }
         JPAKERound2Payload round = participant.createRound2PayloadToSend();
         return EnrolCodec.octets(
@@ -106,7 +88,7 @@ final class TokenProof {
                 });
     }
 
-    /** Takes the second message of the other end; gives the key that confirms. */
+    /** Validates the peer's second message and returns the confirmation key. */
     SecretKeySpec key(byte[] second) throws IOException, GeneralSecurityException {
         JPAKERound2Payload other =
                 EnrolCodec.read(
@@ -115,18 +97,18 @@ final class TokenProof {
         try {
             participant.validateRound2PayloadReceived(other);
         } catch (CryptoException refused) {
-            throw new GeneralSecurityException("the second message proves nothing", refused);
+            throw new GeneralSecurityException("invalid proof in the second message", refused);
         }
         byte[] material = participant.calculateKeyingMaterial().toByteArray();
         return new SecretKeySpec(MessageDigest.getInstance("SHA-256").digest(material), MAC);
     }
 
-    /** What this end says to confirm. */
+    /** Returns this end's confirmation. */
     byte[] confirmation(SecretKeySpec key) throws GeneralSecurityException {
         return confirmation(key, role);
     }
 
-    /** Whether the other end has the same key, token and connection. */
+    /** Returns whether the peer's confirmation shows that it has the same key, token and connection. */
     boolean isConfirmed(SecretKeySpec key, byte[] said) throws GeneralSecurityException {
         return MessageDigest.isEqual(confirmation(key, role.other()), said);
     }
@@ -145,7 +127,7 @@ final class TokenProof {
     private static BigInteger number(DataInputStream in) throws IOException {
         byte[] octets = EnrolCodec.bytes(in);
         if (octets.length == 0 || octets.length > MOST_NUMBER_BYTES) {
-            throw new IOException("no number of the group");
+            throw new IOException("invalid group element");
         }
         return new BigInteger(octets);
     }

@@ -1,8 +1,4 @@
-/**
- * How a machine gets into a cluster, and takes orders while it is in none: a one-time token proves
- * both machines to each other, after that they know each other by their certificates.
- * docs/cluster-security.md.
- */
+/** Protocol with which a machine joins a cluster and accepts requests before it is a member. A one-time token authenticates two machines to each other; afterwards they recognize each other by certificate. See docs/cluster-security.md. */
 @NullMarked
 package io.aplomb.cluster.join;
 

@@ -6,15 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * One operation of an agent that a person wants to see.
- *
- * @param resource by which name the agent knows itself
- * @param operation as agents know it: start, monitor, ...
- * @param parameters of the agent, and those that begin with {@code CRM_meta_}
- * @param limit for the run
- * @param verbose whether a shell script is to tell each of its commands
- */
+/** Immutable request to run one agent operation for debugging. @param resource the resource name passed to the agent @param operation the action, such as start or monitor @param parameters the agent's parameters, including the {@code CRM_meta_} ones @param limit the timeout @param verbose whether a shell agent traces each of its commands */
 public record AgentCall(
         String resource,
         AgentName agent,
@@ -22,7 +14,7 @@ public record AgentCall(
         Map<String, String> parameters,
         Duration limit,
         boolean verbose) {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the parameters. */
     public AgentCall {
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     }

@@ -20,22 +20,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What agents ask of the cluster, answered from what this node knows; what they set is agreed on
- * before they go on. An attribute that has the value already is not agreed on again, for monitors
- * set their promotion score each time.
- *
- * <p>A change with a dampening waits so long for further ones, of which the last counts; until then
- * this node alone sees it.
- */
+/** Serves agents' requests from this node's copy of the cluster state. Updates are committed before the call returns. Setting an attribute to its current value commits nothing, because monitors set their promotion score on every run. <p>A dampened change waits that long for further changes, and the last one wins. Until then, only this node sees it. <p>Thread-safe. */
 public final class AgentQuestions implements AgentServices {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentQuestions.class);
 
-    /** An agent waits; without a majority it is told so. */
+    /** Commit timeout, after which the waiting agent gets an error, for example when there is no quorum. */
     private static final long PATIENCE_S = 5;
 
-    /** The configuration may change between reading and writing it. */
+    /** Number of attempts, because the configuration may change between reading and writing it. */
     private static final int TRIES = 5;
 
     private static final String OPTIONS = "cib-bootstrap-options";
@@ -45,7 +38,7 @@ public final class AgentQuestions implements AgentServices {
 
     private record Key(String node, String name) {}
 
-    /** A change that waits for further ones; null takes the attribute away. */
+    /** A dampened change. A null value deletes the attribute. */
     private record Waiting(@Nullable String value) {}
 
     public AgentQuestions(ClusterNode node) {
@@ -136,7 +129,7 @@ public final class AgentQuestions implements AgentServices {
         }
     }
 
-    /** The first change begins the time; later ones only change what comes of it. */
+    /** Dampens a change. The first change starts the timer; later ones only replace the value. */
     private void delay(Key key, Waiting change, long ms) {
         if (waiting.put(key, change) == null) {
             Thread _ =
@@ -158,7 +151,7 @@ public final class AgentQuestions implements AgentServices {
             try {
                 setTransient(key.node(), key.name(), change.value());
             } catch (Refused refused) {
-                LOG.warn("attribute {} of {}: {}", key.name(), key.node(), refused.getMessage());
+                LOG.warn("cannot set attribute {} of {}: {}", key.name(), key.node(), refused.getMessage());
             }
             if (waiting.remove(key, change)) {
                 return;
@@ -225,7 +218,7 @@ public final class AgentQuestions implements AgentServices {
         return Element.of(name, Map.of("id", id));
     }
 
-    /** Of several sets, the one that has the pair; else the one of that id. */
+    /** Sets or deletes a name-value pair in the set that already contains it, or else in the set with the given ID. */
     private static Element withPair(
             Element parent, String kind, String set, String name, @Nullable String value) {
         String in =
@@ -288,7 +281,7 @@ public final class AgentQuestions implements AgentServices {
             Throwable cause = failure.getCause() == null ? failure : failure.getCause();
             throw new Refused(String.valueOf(cause.getMessage()));
         } catch (TimeoutException late) {
-            throw new Refused("the cluster did not agree within " + PATIENCE_S + " s");
+            throw new Refused("the cluster did not commit the change within " + PATIENCE_S + " s");
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
             throw new Refused("interrupted");
@@ -318,7 +311,7 @@ public final class AgentQuestions implements AgentServices {
         return places;
     }
 
-    /** An instance of a clone has a number behind the name. */
+    /** Returns whether an ID names the resource or one of its clone instances, which have a numeric suffix. */
     private static boolean isOf(String id, String resource) {
         return id.equals(resource) || id.startsWith(resource + ":");
     }

@@ -6,11 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** What a node answers later: a failure is always an {@link UnavailableException}. */
+/** Creates the futures that a node returns, which always fail with an {@link UnavailableException}. */
 final class Answers {
     private Answers() {}
 
-    /** Done on a thread of its own; what is thrown is told as "cannot answer now". */
+    /** Runs a task on its own virtual thread and converts any exception to an {@link UnavailableException}. */
     static <T> CompletableFuture<T> onThread(Callable<T> work) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         Thread.ofVirtual()
@@ -39,7 +39,7 @@ final class Answers {
                 ? cause
                 : new UnavailableException(
                         cause == null || cause.getMessage() == null
-                                ? "the cluster does not answer"
+                                ? "the cluster does not respond"
                                 : cause.getMessage());
     }
 }

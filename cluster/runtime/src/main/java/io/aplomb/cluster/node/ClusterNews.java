@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the timeline what this node notices, does, and agrees on with others. Any thread. */
+/** Emits timeline events for what this node observes, executes and commits. Thread-safe. */
 final class ClusterNews {
 
-    /** A node that comes late applies what was agreed on before: that is no news. */
+    /** Events older than this are not emitted, because they come from a node replaying the log to catch up. */
     private static final long OLD_MS = 5_000;
 
-    /** Of a decision's summary, which may be as long as the cluster is large. */
+    /** Maximum text length. The summary of a decision grows with the size of the cluster. */
     private static final int MAX_TEXT = 300;
 
     private static final Set<String> ADDRESSES = Set.of("IPaddr2", "IPaddr", "IPv6addr");
@@ -36,15 +36,13 @@ final class ClusterNews {
         this.sink = sink;
     }
 
-    /**
-     * A node is not heard any more. One that says goodbye is told by what the cluster agrees on.
-     */
+    /** Reports that a peer is down. A peer that leaves gracefully is reported through the replicated state instead. */
     void peerDown(String peer, DownCause cause, long silentNs) {
         String how =
                 switch (cause) {
                     case SILENCE -> "";
                     case PROCESS_DEATH -> "its process died";
-                    case GIVEN_UP -> "it does not take messages";
+                    case GIVEN_UP -> "it does not accept messages";
                     case GOODBYE, REMOVED -> null;
                 };
         if (how != null) {
@@ -57,12 +55,7 @@ final class ClusterNews {
         sink.tell(works ? EventKind.LINK_BACK : EventKind.LINK_LOST, peer, "link " + link);
     }
 
-    /**
-     * What was agreed on, or noticed by the controller. Operations are told by those who carry them
-     * out.
-     *
-     * @param nowMs in milliseconds since 1970
-     */
+    /** Reports an event that was committed or that the controller observed. Operations are reported by the node that executes them. @param nowMs milliseconds since the epoch */
     void event(ClusterEvent event, long nowMs) {
         EventKind kind =
                 switch (event.kind()) {
@@ -89,7 +82,7 @@ final class ClusterNews {
         }
     }
 
-    /** What the kind of an event does not say already, in one line. */
+    /** Returns, as one line, the details that the event kind does not already convey. */
     private static String more(ClusterEvent event) {
         return switch (event.kind()) {
             case NODE_UP, NODE_SUSPECT, LEADER -> "";
@@ -97,14 +90,14 @@ final class ClusterNews {
         };
     }
 
-    /** An operation of a resource begins here. Looking at one changes nothing, and is no news. */
+    /** Reports the start of a resource operation on this node. Monitors change nothing and are not reported. */
     void begins(OperationOrder order) {
         if (!order.operation().equals("monitor")) {
             sink.tell(EventKind.OPERATION_BEGUN, order.resource(), order.operation());
         }
     }
 
-    /** It is done, or a resource that is looked at again and again is not what it should be. */
+    /** Reports a completed operation or a failed recurring monitor. */
     void ended(OperationResult result) {
         OperationOrder order = result.order();
         boolean looked = order.operation().equals("monitor");
@@ -130,12 +123,12 @@ final class ClusterNews {
         }
     }
 
-    /** The guard did what the daemon could not. */
+    /** Reports that the lease watchdog stopped a resource. */
     void guard(GuardReport.Stopped stopped) {
         guard(Duration.ZERO, stopped);
     }
 
-    /** It did so after the death of the daemon before this one. */
+    /** Reports the resources that the lease watchdog stopped after the previous daemon died. */
     void guardBefore(GuardDiary diary) {
         try {
             for (GuardDiary.Entry entry : diary.take()) {
@@ -144,7 +137,7 @@ final class ClusterNews {
                 }
             }
         } catch (IOException unreadable) {
-            LOG.warn("what the guard did before is not known: {}", unreadable.toString());
+            LOG.warn("cannot read the lease watchdog's log: {}", unreadable.toString());
         }
     }
 

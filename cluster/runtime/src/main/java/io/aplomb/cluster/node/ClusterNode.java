@@ -9,87 +9,54 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * This machine's part of a running cluster, as those see it who carry out a person's words.
- *
- * <p>Every method may be called from any thread. None blocks but {@link #stop}. Futures complete on
- * threads of the node, where nothing may block; with an {@link UnavailableException} where the
- * cluster cannot answer now, never later than after some seconds unless the method says otherwise.
- */
+/** This machine's node of a running cluster, as used by the command implementations. <p>Thread-safe. Only {@link #stop} blocks. Futures complete on the node's threads, so callbacks must not block. They fail with an {@link UnavailableException} if the cluster cannot respond, within a few seconds unless the method states otherwise. */
 public interface ClusterNode {
 
-    /** This node's name. */
+    /** Returns the name of this node. */
     String self();
 
-    /** The last state that was applied here. It may be older than what others have seen. */
+    /** Returns the state last applied on this node, which may lag behind other nodes. */
     ClusterState state();
 
-    /** A state in which everything is that was accepted anywhere before this call. */
+    /** Returns a state that includes every command accepted on any node before this call. */
     CompletableFuture<ClusterState> settled();
 
-    /**
-     * Has a command committed by the cluster; completes when it is applied here.
-     *
-     * <p>Where it completes with an exception the command may have been committed nevertheless.
-     */
+    /** Submits a command to the cluster. The future completes once the command is applied on this node. <p>If it completes exceptionally, the command may still have been committed. */
     CompletableFuture<Reply> submit(Command command);
 
-    /**
-     * Changes who belongs to the cluster: the group of the store and the agreed membership, in the
-     * order that loses no quorum. Refused where a step would, and where the members are not those
-     * that are known any more.
-     */
+    /** Changes the cluster membership, updating the store's Raft group and the replicated membership in an order that preserves quorum. The change is refused if a step would lose quorum or if the membership no longer equals {@code known}. */
     CompletableFuture<Reply> changeMembership(Membership known, Membership wanted);
 
-    /** How this node and the links between the members stand, now. */
+    /** Returns the current status of this node and of its links. */
     NodeView view();
 
-    /**
-     * Completes as soon as the leader has nothing left to do and nothing is under way, counted from
-     * a state that holds everything accepted before this call; {@code true} then, {@code false}
-     * when the time was not enough.
-     */
+    /** Waits until the leader has nothing left to do and no operation is pending, starting from a state that includes everything accepted before this call. Completes with {@code true} then, or with {@code false} on timeout. */
     CompletableFuture<Boolean> idle(Duration limit);
 
-    /**
-     * Runs one operation of a resource agent on this node, for a person to look at. The cluster
-     * does not hear of it.
-     */
+    /** Runs one agent operation on this node for debugging, without involving the cluster. */
     CompletableFuture<AgentRun> debug(AgentCall call);
 
-    /**
-     * Has a node fenced, by whoever can do it.
-     *
-     * @param action {@code off}, {@code reboot} or {@code on}
-     */
+    /** Fences a node and records the result in the cluster state. @param action {@code off}, {@code reboot} or {@code on} */
     CompletableFuture<FencingRecord> fence(String target, String action, Duration limit);
 
-    /** Tells what happens from now on, in order, until the subscription is closed. */
+    /** Delivers all future events to a listener, in order, until the subscription is closed. */
     Subscription subscribe(Consumer<NodeEvent> listener);
 
-    /**
-     * Leaves the cluster: asks for a shutdown, so that resources go elsewhere first, then ends.
-     * Blocks.
-     *
-     * @param limit after which it ends all the same; resources that still run are stopped here
-     * @return whether it left in order
-     */
+    /** Leaves the cluster. Requests a shutdown, so that resources move to other nodes first, and then stops the node. Blocks. @param limit the time after which the node stops regardless, stopping its remaining resources locally @return whether the node left gracefully */
     boolean stop(Duration limit);
 
-    /** Listens until closed. */
+    /** Handle for an event subscription. */
     interface Subscription extends AutoCloseable {
-        /** Ends it. An event may be under way. */
+        /** Cancels the subscription. An event that is being delivered may still arrive. */
         @Override
         void close();
     }
 
-    /** The cluster cannot answer now: no quorum, no leader, or not in time. */
+    /** Thrown when the cluster cannot respond because it has no quorum or no leader, or on timeout. */
     final class UnavailableException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        /**
-         * @param message why, for a person
-         */
+        /** Creates an exception with a human-readable message. */
         public UnavailableException(String message) {
             super(message);
         }

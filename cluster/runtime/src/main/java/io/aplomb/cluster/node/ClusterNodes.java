@@ -4,26 +4,11 @@ import io.aplomb.cluster.controller.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Brings this machine's node to life from its state directory. */
+/** Factory that starts this machine's node from its state directory. */
 public interface ClusterNodes {
-    /**
-     * Starts the node. It is there when this returns; whether it has found the others, {@link
-     * ClusterNode#view} tells.
-     *
-     * @param stateDirectory where a cluster was set up or joined
-     * @throws IOException where that is not so, or the directory cannot be used; the message is for
-     *     a person
-     */
+    /** Starts the node. It is running when this method returns; {@link ClusterNode#view} shows whether it has reached the other nodes. @param stateDirectory a directory in which a cluster was set up or joined @throws IOException if the directory has no cluster or is unusable; the message is suitable for the operator */
     ClusterNode start(Path stateDirectory) throws IOException;
 
-    /**
-     * Makes the group of voters anew from what this machine knows, because a majority is gone for
-     * good. Only while no node runs on the directory.
-     *
-     * @param survivors who is left; others that are left get their voice back when they meet this
-     *     node
-     * @throws IOException where a majority is left, or the directory cannot be used; the message is
-     *     for a person
-     */
+    /** Forms a new group of voters from this machine's state after the permanent loss of a majority. No node may be running on the directory. @param survivors the remaining members; the others among them regain their vote when they contact this node @throws IOException if a majority still exists or the directory is unusable; the message is suitable for the operator */
     void recover(Path stateDirectory, Membership survivors) throws IOException;
 }

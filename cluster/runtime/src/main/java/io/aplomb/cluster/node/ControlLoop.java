@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one thread of a node's {@link Controller}: inputs in their order, time, effects. */
+/** The thread that drives a node's {@link Controller}: it delivers inputs in order with the current time and applies the effects. */
 final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
     private static final long BUSY_MS = 10;
@@ -28,13 +28,7 @@ final class ControlLoop implements AutoCloseable {
     private final Thread thread;
     private volatile boolean ended;
 
-    /**
-     * @param look what nobody tells and has to be looked for, each time before anything else; the
-     *     controller takes it first, for what waits in the queue is older
-     * @param effects carries out what the controller wants; must not block
-     * @param defect is told what ended the thread, should anything but {@link #close} do so: the
-     *     node would be there for the others and do nothing
-     */
+    /** Creates a loop. @param look polls for inputs that are not pushed; they are delivered first in each iteration, because queued inputs are older @param effects applies the controller's effects, and must not block @param defect receives any error that terminates the thread, which would otherwise leave a node that looks alive but does nothing */
     ControlLoop(
             String name,
             Controller controller,
@@ -52,7 +46,7 @@ final class ControlLoop implements AutoCloseable {
         thread.start();
     }
 
-    /** Something happened. Any thread. */
+    /** Queues an input. May be called from any thread. */
     void tell(Input input) {
         inputs.add(input);
     }
@@ -66,7 +60,7 @@ final class ControlLoop implements AutoCloseable {
                 step(next == null ? new Input.Tick() : next);
             }
         } catch (InterruptedException asked) {
-            LOG.debug("the controller ends");
+            LOG.debug("the controller is stopping");
         } catch (RuntimeException | Error fault) {
             defect.accept(fault);
         }
@@ -77,7 +71,7 @@ final class ControlLoop implements AutoCloseable {
         try {
             controller.on(input, now).forEach(effects);
         } catch (RuntimeException | Error fault) {
-            LOG.error("the controller failed at {}", input);
+            LOG.error("the controller failed on input {}", input);
             throw fault;
         }
     }

@@ -15,16 +15,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** The fence devices of the configuration, by the agents of this machine. */
+/** Fencing through the configured devices, using the fence agents installed on this machine. Thread-safe. */
 public final class DeviceFencing implements NodeFencing {
 
     private final String self;
     private final Fencer fencer;
     private final FencerRegistry registry;
 
-    /**
-     * @param self the name of this node
-     */
+    /** Creates an instance for the named node. */
     public DeviceFencing(String self, FenceAgents agents) {
         this.self = self;
         this.fencer = new Fencer(self, agents, RandomGenerator.getDefault());

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What happened lately, for who asks, and as it happens for who listens. Any thread. */
+/** Keeps the most recent node events and forwards new ones to subscribers. Thread-safe. */
 final class EventLog {
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
@@ -47,7 +47,7 @@ final class EventLog {
         try {
             listener.accept(event);
         } catch (RuntimeException fault) {
-            LOG.error("a listener of events failed", fault);
+            LOG.error("an event listener failed", fault);
         }
     }
 

@@ -9,12 +9,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * What the executor tells: results to the controller and the timeline, what this node has to the
- * guard.
- */
+/** Forwards executor events: results go to the controller and the timeline, and held resources go to the lease watchdog. */
 final class ExecutorNews implements ExecutorListener {
-    /** A guard that hangs is replaced after five seconds. */
+    /** Registration timeout. It allows for a hung watchdog, which is replaced after five seconds. */
     private static final long GUARD_S = 15;
 
     private final ControlLoop loop;
@@ -33,17 +30,17 @@ final class ExecutorNews implements ExecutorListener {
         loop.tell(new Input.Finished(result));
     }
 
-    /** What the guard could not stop is not started. */
+    /** Registers the resource with the watchdog. A resource that the watchdog could not stop must not be started. */
     @Override
     public void held(Hold hold) {
         try {
             guard.hold(hold).get(GUARD_S, TimeUnit.SECONDS);
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("ended while the guard was told");
+            throw new IllegalStateException("interrupted while registering with the lease watchdog");
         } catch (ExecutionException | TimeoutException hangs) {
             throw new IllegalStateException(
-                    "the guard does not take " + hold.id() + ": nothing could stop it");
+                    "the lease watchdog did not acknowledge " + hold.id() + ", so it could not be stopped in an emergency");
         }
     }
 

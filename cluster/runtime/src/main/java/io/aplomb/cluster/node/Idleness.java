@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Whether there is nothing left to do: from the agreed state, so on any node. */
+/** Waits until the cluster has nothing left to do. It uses only the replicated state, so it works on any node. */
 final class Idleness {
     private static final long LOOK_MS = 30;
     private static final long ANSWER_S = 10;
@@ -34,7 +34,7 @@ final class Idleness {
         return true;
     }
 
-    /** A cluster that has just been started has no leader yet: who waits can wait for that. */
+    /** Returns the current state, retrying while there is no leader, as in a cluster that has just started. */
     private ClusterState agreed(long endNs)
             throws InterruptedException, ExecutionException, TimeoutException {
         while (true) {

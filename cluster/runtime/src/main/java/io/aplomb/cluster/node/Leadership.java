@@ -7,20 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who leads, by what the store is rather than by what it told: that a leader is gone is told by
- * nobody, and what is told may cross what is looked for. What the controller holds for true and is
- * not is put right at the next look. Pure.
- */
+/** Reconciles the controller's view of the leader with the store's actual status. Notifications alone are not enough: the loss of a leader produces none, and they can race with polling. Any mismatch is corrected at the next poll. */
 final class Leadership {
     private Leadership() {}
 
-    /**
-     * What the controller has to be told, if anything.
-     *
-     * @param believed who leads, as the controller has it
-     * @param leadsTerm in which the controller leads, negative when it does not
-     */
+    /** Returns the input that corrects the controller's view, if one is needed. @param believed the leader according to the controller @param leadsTerm the term in which the controller is the leader, or a negative value if it is not */
     static Optional<Input> correction(
             StoreStatus status, @Nullable String believed, long leadsTerm) {
         if (status.role() == StoreStatus.Role.LEADER) {
@@ -28,7 +19,8 @@ final class Leadership {
                     ? Optional.empty()
                     : Optional.of(new Input.Leads(status.term()));
         }
-        // one that was elected and knows not yet all that was agreed on leads nobody
+        // A newly elected leader that has not yet applied all committed entries does not count as
+        // the leader.
         String other =
                 status.role() == StoreStatus.Role.LEADER_NOT_READY
                         ? null

@@ -10,27 +10,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * How long voices of this machine may count: the file {@code lease} in the state directory, there
- * while that is longer than by default. A process that has just started does not know to whom the
- * one before gave its voice, but by this for how long at the most. For one thread.
- */
+/** Persists the maximum duration of the lease grants that this node has issued, in the file {@code lease} in the state directory. The file exists only while the duration exceeds the default. A restarted process does not know which grants its predecessor issued, but learns from the file how long they can last. <p>Not thread-safe. */
 final class LeaseFile {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFile.class);
     private static final int USUAL_MS = LeaseSettings.DEFAULT.leaseMs();
 
     private final Path file;
 
-    /** What the disk says, and what a process that dies now may have given. */
+    /** The duration recorded on disk, which bounds every grant that this process has issued. */
     private int keptMs;
 
     private int usedMs;
     private long sinceNs;
 
-    /**
-     * @param state the node's state directory
-     * @param nowNs the start of the process
-     */
+    /** Reads the file. @param state the node's state directory @param nowNs the start time of the process */
     LeaseFile(Path state, long nowNs) {
         this.file = state.resolve("lease");
         this.keptMs = read(file);
@@ -44,28 +37,24 @@ final class LeaseFile {
                     ? Math.max(USUAL_MS, Integer.parseInt(Files.readString(file).strip()))
                     : USUAL_MS;
         } catch (IOException | NumberFormatException damaged) {
-            LOG.warn("{} is of no use, leases may have been long: {}", file, damaged.toString());
+            LOG.warn("{} is unreadable, assuming the maximum lease duration: {}", file, damaged.toString());
             return LeaseSettings.LONGEST_MS;
         }
     }
 
-    /** The longest that voices of an earlier process may count, or of this one. */
+    /** Returns the longest possible duration of a grant issued by this or an earlier process. */
     int longestMs() {
         return keptMs;
     }
 
-    /**
-     * Voices are to count this long from now on.
-     *
-     * @return how long they may: less while the disk does not take more
-     */
+    /** Sets the duration of future grants. @return the duration that may be used, which is shorter than requested if the file cannot be written */
     int use(int wantedMs, long nowNs) {
         if (wantedMs > keptMs) {
             try {
                 write(wantedMs);
                 keptMs = wantedMs;
             } catch (IOException refused) {
-                LOG.error("leases stay at {} ms: {}", keptMs, refused.getMessage());
+                LOG.error("the lease duration stays at {} ms: {}", keptMs, refused.getMessage());
             }
         }
         int may = Math.min(wantedMs, keptMs);
@@ -76,7 +65,7 @@ final class LeaseFile {
         return may;
     }
 
-    /** The disk need not remember times that are over for all who were given them. */
+    /** Lowers the recorded duration once all longer grants have expired. */
     void look(long nowNs) {
         boolean over = nowNs - sinceNs > TimeUnit.MILLISECONDS.toNanos(keptMs);
         if (keptMs > Math.max(USUAL_MS, usedMs) && over) {

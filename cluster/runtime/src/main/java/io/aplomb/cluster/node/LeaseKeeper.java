@@ -8,10 +8,7 @@ import io.aplomb.cluster.heartbeat.BeatPayload;
 import io.aplomb.cluster.watchdog.Guard;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The lease of this node: beats carry it, the guard is told of each change. Any thread; what is
- * done under the lock is short.
- */
+/** Maintains this node's lease. Requests and grants travel in heartbeat payloads, and every change is passed to the lease watchdog. <p>Thread-safe. The lock is held only briefly. */
 final class LeaseKeeper implements BeatPayload {
     private final ReentrantLock lock = new ReentrantLock();
     private final Leases leases;
@@ -22,10 +19,7 @@ final class LeaseKeeper implements BeatPayload {
     private boolean held;
     private volatile long untilNs;
 
-    /**
-     * @param file how long voices may have counted before, and may from now on
-     * @param wake is called when there is a lease where was none; not to block
-     */
+    /** Creates an instance. @param file the persisted maximum grant duration @param wake called when the lease is acquired; must not block */
     LeaseKeeper(String self, LeaseFile file, Guard guard, Runnable wake) {
         this.file = file;
         int longest = file.longestMs();
@@ -35,14 +29,14 @@ final class LeaseKeeper implements BeatPayload {
         this.untilNs = System.nanoTime() - 1;
     }
 
-    /** What has become of the lease since it was asked last. */
+    /** Change of the lease since the last poll. */
     enum Change {
         NONE,
         HELD,
         LAPSED
     }
 
-    /** Looks whether there is a lease, and what that changes. By the thread of the controller. */
+    /** Checks the lease and returns how it has changed. Called on the controller thread. */
     Change look() {
         file.look(System.nanoTime());
         lock.lock();
@@ -58,12 +52,12 @@ final class LeaseKeeper implements BeatPayload {
         }
     }
 
-    /** How long it still lasts, in nanoseconds; negative where there is none. */
+    /** Returns the remaining duration of the lease, which is negative if there is none. */
     long leftNs() {
         return untilNs - System.nanoTime();
     }
 
-    /** By the thread of the controller. */
+    /** Applies new voters and lease settings. Called on the controller thread. */
     void update(Effect.UpdateLeases change) {
         int leaseMs = file.use(change.leaseMs(), System.nanoTime());
         lock.lock();

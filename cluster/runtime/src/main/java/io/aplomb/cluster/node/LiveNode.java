@@ -55,25 +55,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node that runs: the store, the links, the guard, the executor, and the {@link Controller} that
- * says what each is to do.
- *
- * <p>The thread of the controller begins everything and waits for nothing; results come back to it
- * as inputs.
- */
+/** A running node, which wires together the store, the links, the lease watchdog, the executor and the {@link Controller} that directs them. <p>The controller thread starts all actions and never waits for them. Their results come back as inputs. */
 final class LiveNode implements ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(LiveNode.class);
     private static final int OPERATIONS_AT_ONCE = 16;
 
-    /** The exit code of a defect, as EX_SOFTWARE of sysexits(3). */
+    /** Exit code for an internal error: EX_SOFTWARE of sysexits(3). */
     private static final int DEFECT = 70;
 
     private static final int FOUNDING_S = 5;
     private static final long LOOK_NS = 100_000_000;
     private static final long CERTIFICATE_NS = 3_600_000_000_000L;
 
-    /** The first loads classes, the others have what is used often compiled. */
+    /** Number of warm-up runs. The first loads classes, and the others trigger JIT compilation. */
     private static final int REHEARSALS = 3;
 
     private final String self;
@@ -101,27 +95,24 @@ final class LiveNode implements ClusterNode {
     private final OwnStore own;
     private final Consumer<Long> superseded;
 
-    /** Another one after this node went on alone. */
+    /** Replaced when this node continues alone. */
     private volatile Store store;
 
-    /** Held while the store is replaced or closed: a node that has stopped opens no new one. */
+    /** Held while the store is replaced or closed, so that a stopped node cannot open a new one. */
     private final Object replacing = new Object();
 
-    /**
-     * Who belongs to the cluster by what this machine has on its disk. Newer by a generation than
-     * what was agreed on, it is to be agreed on next.
-     */
+    /** The membership according to this machine's disk. If its generation is newer than the committed one, it is committed next. */
     private volatile Membership begun;
 
-    /** What the disk was told last; only the thread of the store touches it. */
+    /** The membership last written to disk. Confined to the store's thread. */
     private @Nullable Membership kept;
 
-    /** What a person said while nobody was there to agree on it. */
+    /** An operator's fencing confirmation that could not be committed for lack of a leader. */
     private volatile Command.@Nullable RecordFencing confirmed;
 
     private final CountDownLatch left = new CountDownLatch(1);
 
-    /** Operations that wait for a lease; only the controller's thread touches it. */
+    /** Operations that are waiting for a lease. Confined to the controller thread. */
     private final Deque<OperationOrder> waiting = new ArrayDeque<>();
 
     private long lastLookNs = System.nanoTime();
@@ -177,7 +168,7 @@ final class LiveNode implements ClusterNode {
             this.stopping = new Stopping(executor, () -> loop.tell(new Input.AllStopped()));
             loop.tell(new Input.Restored(keeper.state()));
             if (files.takeRecovered()) {
-                // whoever began this generation knows that the others are gone
+                // The operator who started this generation has confirmed that the others are down.
                 membership.members().forEach(each -> loop.tell(new Input.Confirmed(each.name())));
             }
             this.links = parts.add(Links.start(identity, settings.links(), new Hearing(), leases));
@@ -190,7 +181,7 @@ final class LiveNode implements ClusterNode {
         }
         var _ = links.ended().whenComplete((_, fault) -> linksEnded(fault));
         loop.start();
-        Thread _ = Thread.ofPlatform().name("rehearsal").daemon().start(LiveNode::rehearse);
+        Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::rehearse);
     }
 
     private void linksEnded(@Nullable Throwable fault) {
@@ -199,12 +190,9 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /**
-     * A part has failed without which this node would hold what it runs and do nothing for it. To
-     * begin anew is better: others take it for dead, and its guard stops what it ran.
-     */
+    /** Halts the process after the failure of a component without which this node would keep its resources but not manage them. Other nodes then consider it dead, and the watchdog stops its resources. */
     private static void endByDefect(Throwable fault) {
-        LOG.error("this node ends by a defect", fault);
+        LOG.error("this node is halting because of an internal error", fault);
         Runtime.getRuntime().halt(DEFECT);
     }
 
@@ -214,24 +202,19 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /**
-     * Starts the node of a state directory.
-     *
-     * @param superseded is told the generation when the others went on without this node
-     * @throws IOException where no cluster was set up or joined, or something cannot be had
-     */
+    /** Starts the node of a state directory. @param superseded receives the new generation if the other nodes have continued without this one @throws IOException if no cluster was set up or joined, or a component cannot be started */
     static LiveNode start(Path state, NodeSettings settings, Consumer<Long> superseded)
             throws IOException {
         NodeFiles files = new NodeFiles(state);
         if (files.membership().isEmpty()) {
             throw new IOException(
-                    "this machine is in no cluster: set one up with"
-                            + " 'aplomb cluster setup NAME NODE...'");
+                    "this machine is not in a cluster: set one up with 'aplomb cluster"
+ + " setup NAME NODE...'");
         }
         ClusterIdentity identity =
                 ClusterIdentity.load(state)
                         .orElseThrow(
-                                () -> new IOException(state + ": the node's certificate is gone"));
+                                () -> new IOException(state + ": the node's certificate is missing"));
         Membership membership = OwnStore.membership(files, identity.name()).orElseThrow();
         try {
             return new LiveNode(state, membership, identity, settings, superseded);
@@ -248,22 +231,22 @@ final class LiveNode implements ClusterNode {
         return new OwnStore(files, membership.id(), me, renewal, settings, this::isTrusted);
     }
 
-    /** A member that this node does not know yet is; one that it knows to have gone is not. */
+    /** Trusts every certificate holder except former members, so that members not yet known here are accepted. */
     private boolean isTrusted(NodeSubject subject) {
         return !keeper.state().departed().contains(subject.id().toString());
     }
 
     private void beginAnew(long generation) {
-        broken = "the others went on without this node; it joins them anew";
+        broken = "the other nodes continued without this node; it is rejoining them";
         LOG.warn("{} (generation {})", broken, generation);
         Thread.ofVirtual().start(() -> superseded.accept(generation));
     }
 
-    /** The other one of two is gone for certain: the group of voters is this node from now on. */
+    /** Makes this node the only voter, because the other node of a two-node cluster is certainly down. */
     private void goOnAlone(String reason) {
         synchronized (replacing) {
             if (!closed) {
-                LOG.warn("{} goes on alone: {}", self, reason);
+                LOG.warn("{} continues alone: {}", self, reason);
                 replaceStore();
             }
         }
@@ -275,12 +258,12 @@ final class LiveNode implements ClusterNode {
             begun = own.goOnAlone(keeper.state().membership());
             store = own.open(begun, keeper, new Watching());
         } catch (IOException refused) {
-            broken = "going on alone failed: " + refused.getMessage();
+            broken = "cannot continue alone: " + refused.getMessage();
             LOG.error("{}", broken);
         }
     }
 
-    /** Leads in a new generation: the others have no voice until they are back. */
+    /** Commits the new generation on becoming leader. The other nodes have no vote until they return. */
     private void agreeOnGeneration() {
         if (keeper.state().membership().generation() < begun.generation()) {
             submitLater(new Command.ChangeMembership(null, begun));
@@ -315,7 +298,8 @@ final class LiveNode implements ClusterNode {
             fencing.confirm(target);
             loop.tell(new Input.Confirmed(target));
             if (store.status().leader().isEmpty()) {
-                // of two nodes the survivor goes on by that; nobody is there to agree before
+                // This lets the survivor of two nodes continue. Nothing can be committed before
+                // that.
                 confirmed = record;
                 return CompletableFuture.completedFuture(
                         new Reply.Accepted(keeper.state().version()));
@@ -323,7 +307,7 @@ final class LiveNode implements ClusterNode {
         }
         return Answers.answered(
                 keeper.founded()
-                        // a store without a leader says why it does not answer
+                        // on timeout, let the store report why it has no leader
                         .completeOnTimeout(null, FOUNDING_S, TimeUnit.SECONDS)
                         .thenCompose(
                                 _ ->
@@ -391,10 +375,10 @@ final class LiveNode implements ClusterNode {
         return events.subscribe(listener);
     }
 
-    /** Done to its end, whatever becomes of who asked: half of it leaves things unwatched. */
+    /** Runs to completion even if the caller is interrupted, because a partial stop would leave resources unsupervised. */
     @Override
     public boolean stop(Duration limit) {
-        return Answers.onThread(() -> leave(limit)).join(); // is not interrupted
+        return Answers.onThread(() -> leave(limit)).join(); // not interruptible
     }
 
     private boolean leave(Duration limit) throws InterruptedException {
@@ -406,12 +390,12 @@ final class LiveNode implements ClusterNode {
             close();
             return true;
         }
-        LOG.warn("{} did not leave in order within {}; resources are stopped", self, limit);
+        LOG.warn("{} did not leave gracefully within {}; stopping its resources", self, limit);
         stopHere();
         return false;
     }
 
-    /** Ends without a word to the cluster: nothing of what ran here goes on. */
+    /** Stops all local resources and then the node, without coordinating with the cluster. */
     void stopHere() throws InterruptedException {
         if (closed) {
             return;
@@ -420,8 +404,9 @@ final class LiveNode implements ClusterNode {
         loop.close();
         executor.close();
         if (!executor.held().isEmpty()) {
-            // while the others take this node for alive, and start nothing of it
-            LOG.warn("left to the guard: {}", executor.held());
+            // Do this while the other nodes still consider this one alive and do not start its
+            // resources.
+            LOG.warn("leaving these resources to the lease watchdog: {}", executor.held());
             guard.closeAndStop();
         }
         close();
@@ -442,7 +427,7 @@ final class LiveNode implements ClusterNode {
         guard.close();
     }
 
-    /** The agreed state has changed; on the thread of the store. */
+    /** Handles a change of the replicated state. Called on the store's thread. */
     private void changed(Input input) {
         loop.tell(input);
         ClusterState now =
@@ -459,14 +444,14 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** What cannot be taken over must not end the store, which it would on all nodes at once. */
+    /** Applies a new configuration locally. Errors must not propagate, because they would stop the store on all nodes at once. */
     private void adopt(ClusterState now) {
         try {
             links.setPeers(Places.peers(now.membership()));
             tuning.become(SafetySettings.of(now.cib()).settings());
             fencing.configuration(now);
         } catch (RuntimeException defect) {
-            LOG.error("what was agreed on is not taken over here", defect);
+            LOG.error("cannot apply the committed configuration on this node", defect);
         }
         keep(now.membership());
     }
@@ -479,14 +464,11 @@ final class LiveNode implements ClusterNode {
             files.write(now);
             kept = now;
         } catch (IOException full) {
-            LOG.error("the membership cannot be kept: {}", full.getMessage());
+            LOG.error("cannot save the membership: {}", full.getMessage());
         }
     }
 
-    /**
-     * A log is gone through from its begin: what it says of the time before this node was there, or
-     * began anew, is over already.
-     */
+    /** Returns whether a membership concerns this incarnation of the node. The log is replayed from its start, and entries from before the node joined or rejoined are obsolete. */
     private boolean isOfThisNode(Membership now) {
         return now.generation() >= begun.generation()
                 && now.find(self)
@@ -531,7 +513,7 @@ final class LiveNode implements ClusterNode {
             try {
                 links.setIdentity(renewal.identity());
             } catch (GeneralSecurityException unusable) {
-                LOG.error("the new certificate is of no use: {}", unusable.getMessage());
+                LOG.error("the new certificate is unusable: {}", unusable.getMessage());
             }
         }
     }
@@ -588,7 +570,7 @@ final class LiveNode implements ClusterNode {
     }
 
     private void report(ClusterEvent event) {
-        // what is in the log from before is no news
+        // Do not report events from the replay of old log entries.
         if (caughtUp) {
             events.add(event);
             news.event(event, System.currentTimeMillis());
@@ -665,33 +647,33 @@ final class LiveNode implements ClusterNode {
 
     private void guardSays(GuardReport said) {
         switch (said) {
-            case GuardReport.Ready ready -> LOG.info("the guard is process {}", ready.pid());
+            case GuardReport.Ready ready -> LOG.info("the lease watchdog is process {}", ready.pid());
             case GuardReport.Seen _ -> {
-                // known to the guard's keeper
+                // handled by LeaseWatchdog itself
             }
             case GuardReport.Lapsed lapsed -> {
-                LOG.warn("the lease is over ({} ms late): {}", lapsed.lateMs(), lapsed.policy());
+                LOG.warn("the lease has expired (detected {} ms late): {}", lapsed.lateMs(), lapsed.policy());
                 loop.tell(new Input.Tick());
             }
             case GuardReport.Stopped stopped -> {
                 news.guard(stopped);
-                LOG.warn("the guard stopped {}: {}", stopped.id(), stopped.rc());
+                LOG.warn("the lease watchdog stopped {}: {}", stopped.id(), stopped.rc());
             }
-            case GuardReport.Demoted demoted -> LOG.warn("the guard demoted {}", demoted.id());
+            case GuardReport.Demoted demoted -> LOG.warn("the lease watchdog demoted {}", demoted.id());
             case GuardReport.AllStopped all ->
-                    LOG.warn("the guard is done in {} ms, {} failed", all.ms(), all.failed());
+                    LOG.warn("the lease watchdog finished in {} ms, {} failed", all.ms(), all.failed());
             case GuardReport.SelfFencing self ->
-                    LOG.error("this machine resets: {}", self.method());
+                    LOG.error("resetting this machine: {}", self.method());
             case GuardReport.Watchdog fed -> watchdog.fed(fed.fed());
-            case GuardReport.Remark remark -> LOG.info("guard: {}", remark.text());
+            case GuardReport.Remark remark -> LOG.info("lease watchdog: {}", remark.text());
             case GuardReport.Died died -> {
                 watchdog.fed(false);
-                LOG.error("the guard died: {}", died.how());
+                LOG.error("the lease watchdog died: {}", died.how());
             }
         }
     }
 
-    /** What the links tell; on their thread. */
+    /** Handles link events on the detector thread. */
     private final class Hearing implements LinkListener {
         @Override
         public void peerUp(String peer) {
@@ -710,7 +692,7 @@ final class LiveNode implements ClusterNode {
             loop.tell(new Input.PeerDown(peer, loss));
             Store known = store;
             if (known != null) {
-                // links are there before the store is
+                // the links start before the store
                 Thread.ofVirtual().start(() -> known.onPeerDead(peer));
             }
         }
@@ -742,11 +724,11 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    /** What the store tells. */
+    /** Handles store events. */
     private final class Watching implements StoreListener {
         @Override
         public void applied(long term, long index, byte[] command, byte[] reply) {
-            // told by the state itself, in the same order
+            // The state machine reports these itself, in the same order.
         }
 
         @Override
@@ -764,7 +746,7 @@ final class LiveNode implements ClusterNode {
 
         @Override
         public void removed() {
-            broken = "this node was taken out of the cluster";
+            broken = "this node was removed from the cluster";
             LOG.warn("{}", broken);
         }
 
@@ -776,7 +758,7 @@ final class LiveNode implements ClusterNode {
         @Override
         public void broken(String reason) {
             broken = reason;
-            LOG.error("the store: {}", reason);
+            LOG.error("the store has failed: {}", reason);
         }
     }
 }

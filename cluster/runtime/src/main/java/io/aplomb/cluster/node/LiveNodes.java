@@ -4,13 +4,11 @@ import io.aplomb.cluster.controller.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Starts real nodes. */
+/** Factory for real nodes. */
 public final class LiveNodes implements ClusterNodes {
     private final NodeSettings settings;
 
-    /**
-     * @param settings for all of them
-     */
+    /** Creates a factory that starts nodes with the given settings. */
     public LiveNodes(NodeSettings settings) {
         this.settings = settings;
     }

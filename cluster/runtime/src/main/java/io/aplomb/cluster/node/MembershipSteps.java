@@ -12,13 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Changes who belongs to the cluster, one node at a time, so that any majority of before shares a
- * voter with any of after: who comes is agreed on first and then gets its copy of the store, who
- * goes gives its copy back first.
- */
+/** Changes the cluster membership one node at a time, so that every majority before a step overlaps every majority after it. A new member is committed first and then added to the store. A departing member is removed from the store first. */
 final class MembershipSteps {
-    /** A new node has to catch up. */
+    /** Timeout of one step, long enough for a new node to catch up. */
     private static final long STEP_S = 100;
 
     private final ClusterNode node;
@@ -29,10 +25,11 @@ final class MembershipSteps {
         this.store = store;
     }
 
-    /** Refused when the members are not the known ones, or are changed by others on the way. */
+    /** Changes the membership to the target. Refused if it differs from {@code known} or is changed concurrently. */
     Reply become(Membership known, Membership target)
             throws InterruptedException, ExecutionException, TimeoutException {
-        // Agreed on once more: the store gives back who goes before that is agreed on.
+        // Validate with a no-op change first, because the store removes a member before the
+        // removal is committed.
         Reply reply = agree(known, known);
         Membership now = known;
         for (Member member : known.members()) {
@@ -56,14 +53,14 @@ final class MembershipSteps {
             }
         }
         if (reply instanceof Reply.Refused) {
-            // Whatever was done of it: the store has those whom the cluster agreed on.
+            // Undo any partial change, so that the store matches the committed membership.
             Membership agreed = node.settled().get(STEP_S, TimeUnit.SECONDS).membership();
             store.setMembers(Places.store(agreed)).get(STEP_S, TimeUnit.SECONDS);
         }
         return reply;
     }
 
-    /** Whether it is the same machine with the same data, whatever part it takes. */
+    /** Returns whether two members are the same machine with the same data, regardless of role. */
     private static boolean same(Member one, Member other) {
         return one.identity().equals(other.identity());
     }

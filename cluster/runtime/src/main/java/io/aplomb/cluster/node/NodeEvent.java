@@ -1,31 +1,24 @@
 package io.aplomb.cluster.node;
 
-/**
- * Something that happened.
- *
- * @param atMs when, in milliseconds since 1970
- * @param node where, or who it is about; empty where it is the cluster
- * @param subject the resource, device or peer; empty where there is none
- * @param text in words, without the time
- */
+/** Immutable event observed by a node. @param atMs the time in milliseconds since the epoch @param node the node concerned, or empty for the whole cluster @param subject the resource, device or peer, or empty if there is none @param text a description, without the time */
 public record NodeEvent(long atMs, Kind kind, String node, String subject, String text) {
-    /** What it is about. */
+    /** Category of an event. */
     public enum Kind {
-        /** A node came, left, was lost. */
+        /** A node joined, left or was lost. */
         NODE,
-        /** Someone leads now, or nobody. */
+        /** The leader changed, or there is none. */
         LEADER,
-        /** A majority is there, or gone. */
+        /** Quorum was gained or lost. */
         QUORUM,
-        /** A link between two nodes. */
+        /** A link between two nodes changed state. */
         LINK,
-        /** An operation of a resource was answered. */
+        /** A resource operation finished. */
         RESOURCE,
-        /** A node was fenced, or it failed. */
+        /** A node was fenced, or fencing failed. */
         FENCING,
         /** The configuration was changed. */
         CONFIGURATION,
-        /** The leader began or ended a transition. */
+        /** The leader started or finished a transition. */
         TRANSITION
     }
 }

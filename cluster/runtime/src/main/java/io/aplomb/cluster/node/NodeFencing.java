@@ -5,25 +5,16 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.FencingRecord;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The fence devices of this node, and what is done with them. Any thread; nothing here blocks but
- * the registry.
- */
+/** This node's access to fence devices. Thread-safe. Only the registry methods block. */
 public interface NodeFencing extends FenceRegistry, AutoCloseable {
-    /** What is configured, for topology and host lists. */
+    /** Supplies the configuration, including the fencing topology and host lists. */
     void configuration(ClusterState state);
 
-    /**
-     * Has a node fenced.
-     *
-     * @param action off, reboot or on
-     * @param timeoutMs for all of it
-     * @param delayMs before it begins
-     */
+    /** Fences a node. @param action off, reboot or on @param timeoutMs the timeout for each device action that has none of its own @param delayMs the delay before fencing starts */
     CompletableFuture<FencingRecord> fence(
             String target, String action, long timeoutMs, long delayMs);
 
-    /** A person says that a node is down for certain: who waits for its fencing goes on. */
+    /** Records an operator's confirmation that a node is down, which completes the pending requests to fence it. */
     void confirm(String target);
 
     @Override

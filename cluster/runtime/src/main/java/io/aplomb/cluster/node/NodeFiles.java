@@ -10,13 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * What a node keeps in its state directory beside its identity ({@code pki/}) and the store ({@code
- * store/}): {@code membership}, who belonged to the cluster when it last knew; {@code begun}, which
- * identity the store was begun with; {@code recovered} until the first start after a recovery;
- * {@code guard}, what the guard did after the death of the daemon. Each is there as a whole or not
- * at all, after a loss of power too.
- */
+/** The files in a node's state directory, apart from its identity ({@code pki/}) and the store ({@code store/}). {@code membership} holds the last known membership. {@code begun} holds the identity with which the store was initialized. {@code recovered} exists from a recovery until the next start. {@code guard} records what the lease watchdog did after the daemon died. Updates are atomic, even across a power failure. */
 public final class NodeFiles {
     private static final String RECOVERED = "recovered";
 
@@ -26,12 +20,12 @@ public final class NodeFiles {
         this.state = state;
     }
 
-    /** The directory itself. */
+    /** Returns the state directory. */
     Path state() {
         return state;
     }
 
-    /** Where the store's data are. */
+    /** Returns the store's data directory. */
     Path store() {
         return state.resolve("store");
     }
@@ -48,7 +42,7 @@ public final class NodeFiles {
         return state.resolve("begun");
     }
 
-    /** Who belonged to the cluster when this node last knew; empty where it is in none. */
+    /** Returns the last known membership, or empty if this node is not in a cluster. */
     public Optional<Membership> membership() throws IOException {
         Path file = membershipFile();
         if (!Files.exists(file)) {
@@ -61,42 +55,42 @@ public final class NodeFiles {
         }
     }
 
-    /** Keeps it. */
+    /** Saves the membership. */
     public void write(Membership membership) throws IOException {
         SecretFile.write(membershipFile(), MembershipCodec.encode(membership));
     }
 
-    /** Which identity the store was begun with; empty where it is to be begun. */
+    /** Returns the identity with which the store was initialized, or empty if it has not been. */
     Optional<String> begun() throws IOException {
         Path file = begunFile();
         return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
     }
 
-    /** The store is begun: never again with this identity. */
+    /** Records that the store was initialized, which must never happen again with the same identity. */
     void begin(String identity) throws IOException {
         if (!begun().equals(Optional.of(identity))) {
             SecretFile.write(begunFile(), (identity + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** The store may be begun anew: the others count this node's vote no longer. */
+    /** Allows the store to be initialized again, because the other nodes no longer count this node's vote. */
     void beginAnew() throws IOException {
         SecretFile.delete(begunFile());
     }
 
-    /** A person has this node begin a new generation: said once, for its next start. */
+    /** Records, for the next start only, that an operator has made this node start a new generation. */
     void noteRecovered() throws IOException {
         SecretFile.write(state.resolve(RECOVERED), new byte[0]);
     }
 
-    /** Whether that was said; not any more after this. */
+    /** Returns whether a recovery was recorded, and clears the record. */
     boolean takeRecovered() throws IOException {
         boolean said = Files.exists(state.resolve(RECOVERED));
         SecretFile.delete(state.resolve(RECOVERED));
         return said;
     }
 
-    /** This node is in no cluster any more. The identity is forgotten by whoever keeps it. */
+    /** Deletes the membership, so that this node is no longer in a cluster. Its identity must be deleted separately. */
     public void forget() throws IOException {
         SecretFile.delete(membershipFile());
     }

@@ -7,13 +7,7 @@ import io.aplomb.cluster.store.StoreTimings;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-/**
- * How a node behaves, but for what the properties of the cluster say ({@link Tuning}).
- *
- * @param fencing makes the fence devices of a node of that name
- * @param program the whole program, which agents may call by its other names
- * @param news is told what becomes of the cluster
- */
+/** Immutable node settings. Cluster properties may override some of them ({@link Tuning}). @param fencing creates the fencing for the named node @param program the main executable, which agents may call under its other names @param news receives timeline events */
 public record NodeSettings(
         LinkSettings links,
         StoreTimings store,
@@ -21,9 +15,7 @@ public record NodeSettings(
         Path program,
         EventSink news) {
 
-    /**
-     * The usual: takeover in well under half a second, fencing by the devices of the configuration.
-     */
+    /** Returns the defaults: failover in well under half a second, and fencing with the configured devices. */
     public static NodeSettings usual(Path program) {
         return new NodeSettings(
                 LinkSettings.defaults(),
@@ -33,7 +25,7 @@ public record NodeSettings(
                 EventSink.NONE);
     }
 
-    /** The same, telling what happens. */
+    /** Returns a copy that emits events to the given sink. */
     public NodeSettings telling(EventSink sink) {
         return new NodeSettings(links, store, fencing, program, sink);
     }

@@ -3,20 +3,7 @@ package io.aplomb.cluster.node;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * How a node stands at one moment, from its own place. Times are in milliseconds.
- *
- * @param self its name
- * @param leader who leads, as far as this node knows; empty for nobody
- * @param term of that leader
- * @param appliedIndex the newest entry of the log that is applied here
- * @param lackOfQuorum why there is no majority; empty where there is one
- * @param leaseLeftMs how long this node may go on running resources without hearing from the
- *     leader; 0 where it may not run any
- * @param busy what the leader is doing, one line for each operation under way; empty on other nodes
- * @param members all of the cluster, this one among them
- * @param events the newest last
- */
+/** Immutable snapshot of a node's local view of the cluster. Times are in milliseconds. @param self the node's name @param leader the leader as far as this node knows, or empty if there is none @param term the leader's term @param appliedIndex the index of the last log entry applied on this node @param lackOfQuorum the reason why there is no quorum, or empty if there is one @param leaseLeftMs how long this node may keep running resources without a lease renewal; 0 if it may not run any @param busy one line per pending operation on the leader; empty on other nodes @param members all cluster members, including this node @param events the recent events, oldest first */
 public record NodeView(
         String self,
         String leader,
@@ -28,44 +15,31 @@ public record NodeView(
         List<MemberView> members,
         List<NodeEvent> events) {
 
-    /** More events than this are not kept. */
+    /** Maximum number of events kept. */
     public static final int MAX_EVENTS = 200;
 
-    /** Keeps copies. */
+    /** Makes immutable copies. */
     public NodeView {
         busy = List.copyOf(busy);
         members = List.copyOf(members);
         events = List.copyOf(events);
     }
 
-    /** Whether a majority of the voices is there. */
+    /** Returns whether a majority of the voters is available. */
     public boolean hasQuorum() {
         return lackOfQuorum.isEmpty();
     }
 
-    /**
-     * A member as seen from this node.
-     *
-     * @param reachable whether this node hears from it; always so of itself
-     * @param leaseLeftMs what is left of its lease, known to the leader alone; -1 for not known
-     * @param links one for each network, in the order of the member's addresses; none to itself
-     */
+    /** A member as seen from this node. @param reachable whether this node receives its heartbeats; always true for itself @param leaseLeftMs the remaining duration of its lease, which only the leader knows, or -1 if unknown @param links one link per network, in the order of the member's addresses; empty for this node */
     public record MemberView(
             String name, boolean reachable, long leaseLeftMs, List<LinkView> links) {
-        /** Keeps a copy. */
+        /** Makes an immutable copy. */
         public MemberView {
             links = List.copyOf(links);
         }
     }
 
-    /**
-     * A link to another node.
-     *
-     * @param network its number, from 0
-     * @param address of the other end
-     * @param roundTripUs the last measured, in microseconds; -1 before the first
-     * @param silentMs since the last beat came
-     */
+    /** A link to another node. @param network the network number, starting at 0 @param address the remote address @param roundTripUs the latest round-trip estimate in microseconds, or -1 before the first measurement @param silentMs the time since the last heartbeat */
     public record LinkView(
             int network, String address, boolean up, long roundTripUs, long silentMs) {}
 }

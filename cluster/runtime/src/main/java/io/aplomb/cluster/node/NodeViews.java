@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Puts together how a node stands. */
+/** Assembles a {@link NodeView} from the components of a node. */
 final class NodeViews {
     private static final long ANSWER_MS = 500;
 
@@ -71,7 +71,7 @@ final class NodeViews {
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException silent) {
-            // told as nobody being reachable
+            // Report all peers as unreachable.
             peers.clear();
         }
         return peers;
@@ -112,7 +112,7 @@ final class NodeViews {
         int quorum = state.membership().quorum();
         return Optional.of(
                 there >= quorum
-                        ? "an election is under way"
+                        ? "an election is in progress"
                         : "%d of %d voters are reachable from here, %d are needed"
                                 .formatted(there, voters, quorum));
     }

@@ -18,19 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * The store of a node on its disk: begun once, opened from then on, and made anew when the cluster
- * goes on with this node alone. For one thread at a time.
- */
+/** Manages this node's on-disk store: initializes it once, opens it on later starts, and rebuilds it when the node continues alone. Not thread-safe. */
 final class OwnStore {
     private final NodeFiles files;
     private final StoreSettings settings;
     private final String identity;
 
-    /**
-     * @param me this node among the members
-     * @param trusted which machines with a certificate of the cluster may talk to it
-     */
+    /** Creates an instance. @param me this node's membership entry @param trusted decides which holders of a cluster certificate may connect */
     OwnStore(
             NodeFiles files,
             String cluster,
@@ -65,10 +59,7 @@ final class OwnStore {
                 Map.of());
     }
 
-    /**
-     * Who belongs to the cluster by what is on the disk. A process that ended between making its
-     * store anew and writing down that it is alone finds the older membership.
-     */
+    /** Returns the membership according to the disk. If the process crashed between rebuilding the store and recording that it is alone, the outdated membership file is corrected. */
     static Optional<Membership> membership(NodeFiles files, String self) throws IOException {
         Optional<Membership> known = files.membership();
         long generation = Store.identity(files.store()).map(StoreIdentity::generation).orElse(0L);
@@ -80,10 +71,7 @@ final class OwnStore {
         return Optional.of(alone);
     }
 
-    /**
-     * Opens it, and begins it where that was never done. One that was begun and is not there any
-     * more has forgotten what it promised to keep: its vote could undo what was agreed on.
-     */
+    /** Opens the store, initializing it on first use. Fails if a store that was initialized is missing, because a node that has lost its log could undo committed entries with its vote. */
     Store open(Membership membership, StateKeeper keeper, StoreListener listener)
             throws IOException {
         Store store;
@@ -91,7 +79,10 @@ final class OwnStore {
             store = Store.open(settings, keeper, listener);
         } else if (files.begun().equals(Optional.of(identity))) {
             throw new IOException(
-                    "%s is gone, and with it what this node has promised to keep: it must not vote. Take it out on another node, and in again: aplomb cluster node remove %s, then node add %s. Where there is no other: aplomb cluster destroy, then setup"
+                    ("%s is missing, so this node has lost committed data and must not"
+ + " vote. Remove it and add it again from another node: aplomb cluster"
+ + " node remove %s, then node add %s. If there is no other node: aplomb"
+ + " cluster destroy, then setup")
                             .formatted(
                                     files.store(), settings.self().name(), settings.self().name()));
         } else if (identity.indexOf('/') >= 0) {
@@ -103,15 +94,11 @@ final class OwnStore {
         return store;
     }
 
-    /**
-     * The group of voters is this node from now on, with all that it knows. The store is closed.
-     *
-     * @param known for the cluster that has agreed on nothing yet
-     */
+    /** Makes this node the only voter, keeping all its data. The store must be closed. @param known the membership to use if nothing has been committed yet */
     Membership goOnAlone(Membership known) throws IOException {
         StateKeeper all = new StateKeeper(known, _ -> {});
         long generation = Store.rebuild(settings, all).generation();
-        // what was agreed on last may not have been applied here before
+        // The rebuilt state may include entries that this node had not applied yet.
         Membership alone =
                 Returns.alone(all.state().membership(), settings.self().name(), generation);
         files.write(alone);

@@ -5,22 +5,19 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What runs of a node that is being started. Closed before all is there, it ends what is, the last
- * first: links that stay would tell the others that the node lives. For one thread.
- */
+/** The components of a node that is starting. If startup fails, closing this object closes them in reverse order; otherwise leftover links would make the node look alive to its peers. Not thread-safe. */
 final class Parts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Parts.class);
 
     private final Deque<AutoCloseable> newestFirst = new ArrayDeque<>();
 
-    /** One more. */
+    /** Registers a component and returns it. */
     <T extends AutoCloseable> T add(T part) {
         newestFirst.push(part);
         return part;
     }
 
-    /** All is there: closing ends nothing. */
+    /** Marks startup as complete, so that closing this object no longer closes the components. */
     void complete() {
         newestFirst.clear();
     }
@@ -31,7 +28,7 @@ final class Parts implements AutoCloseable {
             try {
                 part.close();
             } catch (Exception failure) {
-                LOG.warn("{} did not end: {}", part, failure.toString());
+                LOG.warn("cannot close {}: {}", part, failure.toString());
             }
         }
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The agreed membership in the words of store and links. */
+/** Converts the replicated membership to the types that the store and the links use. */
 final class Places {
     private Places() {}
 

@@ -4,7 +4,7 @@ import io.aplomb.cluster.model.Element;
 import java.util.Comparator;
 import java.util.List;
 
-/** The role in which a node has a resource, as the results of its operations tell. */
+/** The role of a resource on a node, derived from its operation history. */
 enum RecordedRole {
     STOPPED,
     STARTED,
@@ -16,11 +16,7 @@ enum RecordedRole {
         return this != STOPPED;
     }
 
-    /**
-     * What the newest of its operations says.
-     *
-     * @param history an {@code lrm_resource}
-     */
+    /** Returns the role after the latest operation. @param history an {@code lrm_resource} element */
     static RecordedRole of(Element history) {
         List<Element> operations =
                 history.children("lrm_rsc_op").stream()

@@ -10,28 +10,20 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A majority is gone for good: the group of voters begins anew with one node that is left, with all
- * that this one knows. Others that are left keep their place without a voice; they begin anew, and
- * get it back, when they meet it ({@link Returns}). The rest belongs to the cluster no longer.
- */
+/** Recovery from the permanent loss of a majority. One surviving node starts a new group of voters with all the data it has. Other survivors stay members without a vote; they reinitialize and regain it when they contact this node ({@link Returns}). All other nodes are removed from the cluster. */
 final class Recovery {
     private Recovery() {}
 
-    /**
-     * @param survivors who belongs to the cluster from now on, this machine's node among them
-     * @throws IOException where a majority is left, this node is not among them or cannot lead, or
-     *     its data cannot be trusted
-     */
+    /** Performs the recovery. @param survivors the new membership, which includes this machine's node @throws IOException if a majority still exists, if this node is not a survivor or cannot be the leader, or if its data is damaged */
     static void begin(Path state, NodeSettings settings, Membership survivors) throws IOException {
         NodeFiles files = new NodeFiles(state);
         Membership known =
                 files.membership()
-                        .orElseThrow(() -> new IOException("this machine is in no cluster"));
+                        .orElseThrow(() -> new IOException("this machine is not in a cluster"));
         ClusterIdentity identity =
                 ClusterIdentity.load(state)
                         .orElseThrow(
-                                () -> new IOException(state + ": the node's certificate is gone"));
+                                () -> new IOException(state + ": the node's certificate is missing"));
         Member me = self(identity.name(), survivors);
         long left =
                 known.members().stream()
@@ -40,7 +32,7 @@ final class Recovery {
                         .count();
         if (left >= known.quorum()) {
             throw new IOException(
-                    "%d of %d voters are a majority: nothing has to be recovered, start them"
+                    "%d of %d voters are a majority: no recovery is needed, start them"
                             .formatted(left, known.voters()));
         }
         long generation =
@@ -65,11 +57,12 @@ final class Recovery {
                         .orElseThrow(
                                 () ->
                                         new IOException(
-                                                "%s is to be among those that are left: it is run on one of them"
+                                                "%s must be among the surviving nodes: run the recovery on one of them"
                                                         .formatted(name)));
         if (!me.runsResources()) {
             throw new IOException(
-                    name + " is a witness and cannot lead: run it on another node that is left");
+                    name + " is a witness and cannot be the leader: run the recovery on another"
+ + " surviving node");
         }
         return me;
     }

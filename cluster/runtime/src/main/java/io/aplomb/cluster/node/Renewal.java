@@ -14,10 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The certificate of a node: renewed for the same key when half of its life is over, by the key of
- * the cluster's authority on this machine. Any thread; one renewal at a time.
- */
+/** Renews a node's certificate for the same key after half of its lifetime, using the cluster CA key on this machine. Thread-safe. */
 final class Renewal {
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
 
@@ -31,23 +28,17 @@ final class Renewal {
         this.clock = clock;
     }
 
-    /** The identity of now. */
+    /** Returns the current identity. */
     ClusterIdentity identity() {
         return identity;
     }
 
-    /** The certificate of now. */
+    /** Returns the current certificate. */
     X509Certificate certificate() {
         return identity.certificate();
     }
 
-    /**
-     * Renews it where that is due.
-     *
-     * @param me with the addresses of now
-     * @return whether there is another one; where it could not be made, that is logged and tried
-     *     again the next time
-     */
+    /** Renews the certificate if that is due. A failure is logged, and the next call tries again. @param me this node with its current addresses @return whether the certificate was renewed */
     synchronized boolean check(Member me) {
         if (!identity.isRenewalDue(clock.instant())) {
             return false;
@@ -58,7 +49,7 @@ final class Renewal {
                             .orElseThrow(
                                     () ->
                                             new IOException(
-                                                    "the key of the cluster's authority is not on this machine; take the node out and in again"));
+                                                    "the cluster CA key is not on this machine; remove the node and add it again"));
             ClusterIdentity next =
                     identity.renewed(
                             authority.issue(
@@ -68,11 +59,11 @@ final class Renewal {
                                     clock.instant()));
             next.save(state);
             identity = next;
-            LOG.info("the certificate is renewed until {}", certificate().getNotAfter());
+            LOG.info("the certificate was renewed and is valid until {}", certificate().getNotAfter());
             return true;
         } catch (IOException | GeneralSecurityException refused) {
             LOG.error(
-                    "the certificate, good until {}, is not renewed: {}",
+                    "cannot renew the certificate, which is valid until {}: {}",
                     certificate().getNotAfter(),
                     refused.getMessage());
             return false;

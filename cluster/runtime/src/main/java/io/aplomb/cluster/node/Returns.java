@@ -11,10 +11,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Nodes that were left behind when the cluster went on without them get their voice back when they
- * are there again, with data begun anew. Any thread; one return at a time.
- */
+/** Restores the vote of nodes that the cluster continued without, once they are back with reinitialized data. Thread-safe. Handles one node at a time. */
 final class Returns {
     private static final Logger LOG = LoggerFactory.getLogger(Returns.class);
     private static final Duration PAUSE = Duration.ofSeconds(5);
@@ -27,7 +24,7 @@ final class Returns {
         this.node = node;
     }
 
-    /** The membership of one that goes on alone: others keep their place, and have no voice. */
+    /** Returns the membership for a node that continues alone. The other nodes stay members but lose their vote. */
     static Membership alone(Membership before, String self, long generation) {
         List<Member> members = new ArrayList<>();
         for (Member member : before.members()) {
@@ -37,11 +34,7 @@ final class Returns {
         return new Membership(before.cluster(), before.id(), generation, members);
     }
 
-    /**
-     * Looks whether somebody is back, and brings it in. To be called by a leader.
-     *
-     * @param isBack whether a node is there, and has begun anew in this generation
-     */
+    /** Checks whether a node has returned and, if so, makes it a voter again. Call this on the leader only. @param isBack whether a node is reachable and has reinitialized for the current generation */
     void look(ClusterState state, Predicate<String> isBack) {
         Membership now = state.membership();
         if (now.generation() < 2 || now.voters() > 1 || System.nanoTime() - notBeforeNs < 0) {
@@ -69,7 +62,7 @@ final class Returns {
                                 new Membership(now.cluster(), now.id(), now.generation(), members))
                         .whenComplete(
                                 (reply, failure) -> {
-                                    LOG.info("{} is back: {} {}", back.name(), reply, failure);
+                                    LOG.info("{} has returned: {} {}", back.name(), reply, failure);
                                     notBeforeNs = System.nanoTime() + PAUSE.toNanos();
                                     underWay.set(false);
                                 });

@@ -15,10 +15,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The agreed state on this node. The store changes it, one command after the other; any thread may
- * read it.
- */
+/** This node's copy of the replicated cluster state. The store applies commands to it one at a time, and any thread may read it. */
 final class StateKeeper implements ReplicatedMachine {
     private static final Logger LOG = LoggerFactory.getLogger(StateKeeper.class);
 
@@ -27,9 +24,7 @@ final class StateKeeper implements ReplicatedMachine {
     private final CompletableFuture<Void> founded = new CompletableFuture<>();
     private volatile ClusterState state;
 
-    /**
-     * @param listener is told of each change, in order, on the thread of the store; not to block
-     */
+    /** Creates the initial state. @param listener notified of every change, in order, on the store's thread; must not block */
     StateKeeper(Membership membership, Consumer<Input> listener) {
         this.listener = listener;
         this.state = ClusterState.initial(membership);
@@ -39,15 +34,12 @@ final class StateKeeper implements ReplicatedMachine {
         return state;
     }
 
-    /**
-     * Completed when a leader has taken office for the first time, and this node knows of it. What
-     * was committed before counts for nothing ({@link Command.TakeOffice}).
-     */
+    /** Returns a future that completes when this node learns that the cluster has had its first leader. Commands committed before that have no effect ({@link Command.TakeOffice}). */
     CompletableFuture<Void> founded() {
         return founded.copy();
     }
 
-    /** The newest entry of the log that is in the state. */
+    /** Returns the index of the last applied log entry. */
     long index() {
         return index.get();
     }
@@ -58,12 +50,12 @@ final class StateKeeper implements ReplicatedMachine {
         try {
             given = CommandCodec.decodeEntry(octets);
         } catch (IllegalArgumentException unknown) {
-            // of a newer program: what it means is not known here, and must not differ elsewhere
+            // Written by a newer version. Refuse it instead of guessing its meaning.
             LOG.error(
-                    "an entry of the log that this program does not know: {}",
+                    "unknown log entry: {}",
                     unknown.getMessage());
             Reply refused =
-                    new Reply.Refused("an entry that is not known: " + unknown.getMessage());
+                    new Reply.Refused("unknown log entry: " + unknown.getMessage());
             return new Applied(CommandCodec.encode(refused));
         }
         StateMachine.Applied applied = StateMachine.apply(state, given.command(), given.atMs());

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops all that runs here, and goes on until it is stopped. Any thread. */
+/** Stops all resources on this node, retrying until they are stopped. Thread-safe. */
 final class Stopping {
     private static final Logger LOG = LoggerFactory.getLogger(Stopping.class);
     private static final long AGAIN_MS = 1_000;
@@ -22,10 +22,10 @@ final class Stopping {
         this.done = done;
     }
 
-    /** Begins; another call begins anew, and the one before says nothing any more. */
+    /** Starts stopping. A later call supersedes this one, which then does not report completion. */
     void begin(String reason) {
         long mine = round.incrementAndGet();
-        LOG.warn("all resources here are stopped: {}", reason);
+        LOG.warn("stopping all resources on this node: {}", reason);
         Thread.ofVirtual().name("stopping").start(() -> stop(mine));
     }
 
@@ -38,14 +38,14 @@ final class Stopping {
                     done.run();
                     return;
                 }
-                // what was being started when this began ends first
+                // Wait for operations that were starting a resource when the stop began.
                 TimeUnit.MILLISECONDS.sleep(failed.isEmpty() ? SETTLE_MS : AGAIN_MS);
                 if (!failed.isEmpty()) {
-                    LOG.error("not stopped yet: {}; this node stays away until they are", failed);
+                    LOG.error("not stopped yet: {}; this node will not rejoin until they are", failed);
                 }
             }
         } catch (InterruptedException asked) {
-            LOG.debug("stopping ends");
+            LOG.debug("stopping was interrupted");
         }
     }
 }

@@ -11,32 +11,23 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * Nodes that beat and do not follow what is agreed on, as with a full disk: they would keep what
- * they run and hear of no order, and nobody would hear of their failures. To the leader they are
- * lost. Where all stores fail at once nobody leads, and everything runs on. Pure.
- */
+/** Detects nodes that send heartbeats but do not replicate the log, for example because of a full disk. Such a node would keep its resources without receiving requests or reporting failures, so the leader treats it as lost. If all stores fail at once, there is no leader and all resources keep running. <p>Not thread-safe. */
 final class StoreWatch {
-    /** Longer than a machine that is merely busy keeps the leader waiting. */
+    /** Replication timeout, longer than any delay that a merely busy machine causes. */
     static final long PATIENCE_MS = 15_000;
 
     private final Set<String> deaf = new HashSet<>();
 
-    /** Since when the links to each work: its store starts after them. */
+    /** The time since which each node's links have been up. A node starts its store after its links. */
     private final Map<String, Long> thereSinceNs = new HashMap<>();
 
-    /**
-     * What the leader's controller has to be told.
-     *
-     * @param isThere whether the links to a node work
-     * @param nowNs by a clock that measures durations
-     */
+    /** Returns the inputs for the leader's controller. @param isThere whether the links to a node are up @param nowNs the current monotonic time */
     List<Input> look(StoreStatus status, Predicate<String> isThere, long nowNs) {
         List<Input> news = new ArrayList<>();
         for (StoreStatus.Peer peer : status.peers()) {
             String name = peer.id().name();
             if (!isThere.test(name)) {
-                // the links have told
+                // The links have already reported this.
                 deaf.remove(name);
                 thereSinceNs.remove(name);
                 continue;

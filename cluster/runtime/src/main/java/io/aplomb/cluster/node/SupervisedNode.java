@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node that begins anew by itself when the others went on without it. */
+/** A node that automatically reinitializes and rejoins when the other nodes have continued without it. Thread-safe. */
 final class SupervisedNode implements ClusterNode {
     private static final Logger LOG = LoggerFactory.getLogger(SupervisedNode.class);
 
@@ -37,7 +37,7 @@ final class SupervisedNode implements ClusterNode {
         this.node = LiveNode.start(state, settings, this::beginAnew);
     }
 
-    /** As often as it takes: until then this machine does nothing for its cluster. */
+    /** Reinitializes the node, retrying indefinitely, because it is of no use to the cluster until that succeeds. */
     private void beginAnew(long generation) {
         boolean emptied = false;
         try {
@@ -47,7 +47,7 @@ final class SupervisedNode implements ClusterNode {
                     startAnew();
                     return;
                 } catch (IOException refused) {
-                    LOG.error("this node cannot begin anew yet: {}", refused.getMessage());
+                    LOG.error("this node cannot reinitialize yet: {}", refused.getMessage());
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }
@@ -65,12 +65,12 @@ final class SupervisedNode implements ClusterNode {
         }
     }
 
-    /** Nothing is left of the node but its name and its place in the cluster. */
+    /** Stops the node and wipes its store, keeping only its name and membership. */
     private boolean empty(long generation) throws IOException, InterruptedException {
         lock.lock();
         try {
             if (stopped) {
-                return false; // the directory may be another node's by now
+                return false; // the directory may belong to another node by now
             }
             node.stopHere();
             NodeFiles files = new NodeFiles(state);
@@ -95,7 +95,7 @@ final class SupervisedNode implements ClusterNode {
         }
     }
 
-    /** It has no voice before the others have called it in. */
+    /** Returns the membership for the new generation, in which this node has no vote until the others readmit it. */
     private static Membership after(Membership old, String self, long generation) {
         List<Member> members = new ArrayList<>();
         for (Member member : old.members()) {

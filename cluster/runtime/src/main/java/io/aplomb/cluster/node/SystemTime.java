@@ -2,7 +2,7 @@ package io.aplomb.cluster.node;
 
 import io.aplomb.base.Clock;
 
-/** The clocks of this machine. */
+/** Clock backed by the system's monotonic and wall clocks. */
 enum SystemTime implements Clock {
     INSTANCE;
 

@@ -13,18 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Has the guard and the links of a running node take over what the properties of the cluster say.
- * Any thread.
- *
- * <p>Nodes know of a change at different moments, and who already beats at the longer interval must
- * not be silent to one who still waits the shorter time. So a change is made in two steps: at once
- * the shorter of both beats and the longer of both silences, and the new ones when the others have
- * had time to know of it. A node that takes longer to hear of it is taken for lost, which costs its
- * resources a move, but safety nothing.
- */
+/** Applies the cluster's safety properties to the lease watchdog and the links of a running node. Thread-safe. <p>Nodes learn of a change at different times, and a node that already uses a longer heartbeat interval must not time out on one that still uses a shorter timeout. A change therefore takes two steps: first the shorter of the two intervals and the longer of the two timeouts, then the new values once the other nodes have had time to learn of them. A node that learns too late is considered lost, which moves its resources but does not affect safety. */
 final class Tuning {
-    /** As long as a node may take to hear of a change that is not as good as lost. */
+    /** Time allowed for a change to reach all healthy nodes. */
     private static final long KNOWN_NS = 3_000_000_000L;
 
     private static final long KILL_MS = 500;
@@ -39,9 +30,7 @@ final class Tuning {
     private boolean settled = true;
     private long sinceNs;
 
-    /**
-     * @param usual how the links were started
-     */
+    /** Creates an instance. @param usual the settings with which the links were started */
     Tuning(LinkSettings usual, Links links, Guard guard) {
         this.usual = usual;
         this.links = links;
@@ -49,7 +38,7 @@ final class Tuning {
         this.now = usual;
     }
 
-    /** What the properties say has changed, perhaps. */
+    /** Applies the settings if they have changed. */
     void become(SafetySettings next) {
         lock.lock();
         try {
@@ -69,7 +58,7 @@ final class Tuning {
         }
     }
 
-    /** To be called now and then. */
+    /** Completes the second step of a change when it is due. Call this periodically. */
     void look() {
         lock.lock();
         try {
@@ -118,15 +107,12 @@ final class Tuning {
                 orderMs(of.marginMs()), of.stopMarginMs(), ways(of.selfFencing()), watchdog);
     }
 
-    /**
-     * Others wait the margin: it is for stopping in order, but for the time that killing takes. A
-     * short one is not worth the try.
-     */
+    /** Returns the time for a graceful stop: the margin that other nodes wait, minus the time needed for killing. Returns 0 if the margin is too short to try. */
     private static long orderMs(long marginMs) {
         return marginMs < SHORT_MARGIN_MS ? 0 : marginMs - KILL_MS;
     }
 
-    /** The kernel's key needs neither disk nor memory; the others are for kernels without it. */
+    /** Returns the self-fencing methods. SysRq comes first because it needs neither disk nor memory; the others are for kernels without it. */
     private static List<SelfFence> ways(SafetySettings.SelfFencing what) {
         return switch (what) {
             case NONE -> List.of();

@@ -5,9 +5,9 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Watchdogs;
 import java.util.concurrent.TimeUnit;
 
-/** Has the cluster know whether this node's guard feeds a watchdog. */
+/** Publishes to the cluster whether this node's lease watchdog feeds a hardware watchdog. */
 final class WatchdogNews {
-    /** A word that was lost on its way is said again after that. */
+    /** Delay before an update that may have been lost is sent again. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final ClusterNode node;
@@ -19,12 +19,12 @@ final class WatchdogNews {
         this.node = node;
     }
 
-    /** The guard tells. Any thread. */
+    /** Records the state that the lease watchdog reported. May be called from any thread. */
     void fed(boolean now) {
         fed = now;
     }
 
-    /** To be called now and then, by one thread; a session that began anew forgot what was said. */
+    /** Submits an update if the replicated attribute differs, as it does after a new session has reset it. Call this periodically from one thread. */
     void look() {
         ClusterState state = node.state();
         boolean now = fed;

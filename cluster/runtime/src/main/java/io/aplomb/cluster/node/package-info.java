@@ -1,7 +1,4 @@
-/**
- * A node of the cluster while it runs: what the rest of the program may ask of it, and what it is
- * made of.
- */
+/** A running cluster node: its interface to the rest of the program, and its components. */
 @NullMarked
 package io.aplomb.cluster.node;
 

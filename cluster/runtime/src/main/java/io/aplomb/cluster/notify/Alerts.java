@@ -27,22 +27,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells who wants to be told what happens in the cluster, while this node leads it. What was told
- * to whom is agreed on, so that the next leader goes on where this one ended.
- *
- * <p>{@link #look} may be called from any one thread; nobody waits for a recipient.
- */
+/** Delivers cluster alerts to their recipients while this node is the leader. Delivery progress is replicated, so the next leader resumes where this one stopped. <p>{@link #look} must be called from one thread at a time, and never waits for a recipient. */
 public final class Alerts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Alerts.class);
 
-    /** The time is looked at so often while somebody waits for it. */
+    /** Polling interval while alerts are waiting to become due. */
     private static final long TICK_MS = 200;
 
-    /** Between two attempts to have it agreed on what was told. */
+    /** Delay before retrying a failed commit of the delivery progress. */
     private static final long MARK_NS = 1_000_000_000;
 
-    /** Before each further try to tell somebody. */
+    /** Delays before successive delivery retries. */
     static final List<Duration> PAUSES =
             List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(30));
 
@@ -60,30 +55,26 @@ public final class Alerts implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
 
-    /** What was looked at last; only the caller of {@link #look} touches these. */
+    /** Arguments of the last update. Only the caller of {@link #look} accesses these two fields. */
     private @Nullable Bulletin seen;
 
     private boolean seenLeading;
 
-    /** Who leads now; deliveries look before they try again. */
+    /** Whether this node is the leader. Deliveries check it before retrying. */
     private volatile boolean leads;
 
-    /** Only the thread touches these. */
+    /** This field and the following ones are confined to the alert thread. */
     private @Nullable ClusterState state;
 
     private boolean marking;
     private long markedNs;
 
-    /**
-     * Begins.
-     *
-     * @param submit has a command committed
-     */
+    /** Starts the alert thread. @param submit commits a command to the replicated log */
     public Alerts(String self, Function<Command, CompletableFuture<?>> submit) {
         this(self, submit, new ScriptCourier(), PAUSES);
     }
 
-    /** For tests: with other pauses before a further try. */
+    /** Creates an instance with a custom script channel and retry delays, for tests. */
     Alerts(
             String self,
             Function<Command, CompletableFuture<?>> submit,
@@ -101,9 +92,7 @@ public final class Alerts implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("alerts-" + self).start(this::run);
     }
 
-    /**
-     * The state, and whether this node is to tell what is in it. Cheap when nothing has changed.
-     */
+    /** Supplies the current state and whether this node is responsible for sending its alerts. Cheap if nothing has changed. */
     public void look(ClusterState current, boolean leading) {
         Bulletin bulletin = current.bulletin();
         if (bulletin == seen && leading == seenLeading) {
@@ -121,7 +110,7 @@ public final class Alerts implements AutoCloseable {
                 step(isWaiting() ? poll() : events.take());
             }
         } catch (InterruptedException asked) {
-            LOG.debug("alerts end");
+            LOG.debug("the alert service is stopping");
         }
     }
 
@@ -134,8 +123,8 @@ public final class Alerts implements AutoCloseable {
                 tell();
             }
         } catch (RuntimeException defect) {
-            // the cluster goes on, and so does whoever can be told
-            LOG.error("a defect of the alerts", defect);
+            // Keep running, so that other recipients still get their alerts.
+            LOG.error("internal error in the alert service", defect);
         }
     }
 
@@ -170,7 +159,7 @@ public final class Alerts implements AutoCloseable {
         return name == null || name.isEmpty() ? state.membership().cluster() : name;
     }
 
-    /** Has it agreed on what was told. */
+    /** Commits the delivery progress to the replicated log. */
     private void mark(Bulletin bulletin) {
         Map<String, Long> told = teller.untold(bulletin);
         if (told.isEmpty() || marking || System.nanoTime() - markedNs < 0) {
@@ -200,7 +189,7 @@ public final class Alerts implements AutoCloseable {
         } catch (InterruptedException ended) {
             done = false;
         } catch (RuntimeException defect) {
-            LOG.error("a defect while {} was told", delivery.recipient().key(), defect);
+            LOG.error("internal error while sending an alert to {}", delivery.recipient().key(), defect);
         }
         boolean told = done;
         events.add(
@@ -213,29 +202,29 @@ public final class Alerts implements AutoCloseable {
                 });
     }
 
-    /** False when another node is to tell it. */
+    /** Delivers a message, with retries. Returns false if the delivery is left to another node. */
     private boolean deliver(Recipient recipient, Message message, Sender sender)
             throws InterruptedException {
         Courier courier = recipient.way().map(couriers::get).orElse(scripts);
         if (recipient.way().isPresent() && !couriers.containsKey(recipient.way().get())) {
-            LOG.warn("alert {}: there is no way {}", recipient.key(), recipient.path());
+            LOG.warn("alert {}: unknown transport {}", recipient.key(), recipient.path());
             return true;
         }
         int tries = 0;
         while (true) {
             try {
                 courier.deliver(recipient, message, sender);
-                LOG.debug("alert {}: told {}", recipient.key(), message);
+                LOG.debug("alert {}: delivered {}", recipient.key(), message);
                 return true;
             } catch (UndeliveredException failure) {
                 boolean last = failure.isLasting() || tries >= retries(recipient, courier);
                 LOG.warn(
-                        "alert {}: {} did not tell \"{}\": {}; {}",
+                        "alert {}: {} could not deliver \"{}\": {}; {}",
                         recipient.key(),
                         recipient.path(),
                         sender.subject(recipient, message),
                         failure.getMessage(),
-                        last ? "given up" : "trying again");
+                        last ? "giving up" : "trying again");
                 if (last) {
                     return true;
                 }
@@ -257,9 +246,7 @@ public final class Alerts implements AutoCloseable {
         }
     }
 
-    /**
-     * Ends; what is being told has a moment to get through, what waits for a further try has none.
-     */
+    /** Stops the service. Deliveries in progress get a short time to finish; those waiting for a retry are abandoned. */
     @Override
     public void close() {
         leads = false;
@@ -268,7 +255,7 @@ public final class Alerts implements AutoCloseable {
         deliveries.shutdown();
         try {
             if (!deliveries.awaitTermination(LAST_PATIENCE_MS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("alerts under way are broken off");
+                LOG.warn("aborting the alert deliveries in progress");
             }
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();

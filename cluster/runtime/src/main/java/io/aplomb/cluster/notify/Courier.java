@@ -3,30 +3,23 @@ package io.aplomb.cluster.notify;
 import io.aplomb.cluster.alert.Message;
 import io.aplomb.cluster.alert.Recipient;
 
-/** A way to tell somebody. Safe for many threads; blocks until it is told, or the time is over. */
+/** Transport that delivers alerts to a recipient. Implementations are thread-safe and block until the delivery succeeds or times out. */
 interface Courier {
 
-    /**
-     * Tells one message.
-     *
-     * @throws UndeliveredException when it did not arrive, as far as can be known
-     * @throws InterruptedException when the node ends meanwhile
-     */
+    /** Delivers one message. @throws UndeliveredException if the delivery is known to have failed @throws InterruptedException if the node shuts down during the delivery */
     void deliver(Recipient recipient, Message message, Sender sender)
             throws UndeliveredException, InterruptedException;
 
-    /** How often it is tried again, unless the recipient's {@code retries} says otherwise. */
+    /** Returns the default number of retries, which the recipient's {@code retries} option overrides. */
     int retries();
 
-    /** A message did not arrive. */
+    /** Thrown when a message could not be delivered. */
     final class UndeliveredException extends Exception {
         private static final long serialVersionUID = 1;
 
         private final boolean lasting;
 
-        /**
-         * @param lasting whether trying again would be in vain
-         */
+        /** Creates an exception. @param lasting whether the failure is permanent, so that a retry is pointless */
         UndeliveredException(String reason, boolean lasting) {
             super(reason);
             this.lasting = lasting;

@@ -14,10 +14,7 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The cluster's couriers for who is no cluster. Any thread; blocks until somebody is told, or the
- * tries are over.
- */
+/** Sends alerts through the cluster's channels on behalf of components that run without a cluster. <p>Thread-safe. Calls block until the delivery succeeds or the retries are exhausted. */
 public final class DirectAlerts implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectAlerts.class);
@@ -27,33 +24,25 @@ public final class DirectAlerts implements AutoCloseable {
     private final TrapCourier traps = new TrapCourier();
     private final Sender sender;
 
-    /**
-     * @param platform what is looked after
-     * @param node who tells
-     */
+    /** Creates a sender. @param platform the name of the monitored system @param node the name of the sending node */
     public DirectAlerts(String platform, String node) {
         this.sender = new Sender(platform, platform, node, ZoneId.systemDefault());
     }
 
-    /** Why words for an alert make no sense; empty where they do. */
+    /** Validates the options of an alert. Returns an error message, or an empty string if they are valid. */
     public static String problem(String way, Map<String, String> options) {
         return options.keySet().stream()
                 .filter(option -> !AlertWays.knows(way, option))
                 .findFirst()
                 .map(
                         option ->
-                                "it does not know %s=; its options are %s"
+                                "unknown option %s=; the options are %s"
                                         .formatted(
                                                 option, String.join(" ", AlertWays.options(way))))
                 .orElse("");
     }
 
-    /**
-     * Tells by a request of HTTP or a trap.
-     *
-     * @param way {@link AlertWays#WEBHOOK} or {@link AlertWays#SNMP}
-     * @throws IOException when it did not arrive
-     */
+    /** Sends an alert as an HTTP request or an SNMP trap. @param way {@link AlertWays#WEBHOOK} or {@link AlertWays#SNMP} @throws IOException if the delivery fails */
     public void tell(String way, String to, Map<String, String> options, Message message)
             throws IOException, InterruptedException {
         Recipient recipient = Recipient.direct(way, to, options, TIMEOUT_MS);
@@ -61,11 +50,7 @@ public final class DirectAlerts implements AutoCloseable {
         repeatedly(() -> courier.deliver(recipient, message, sender));
     }
 
-    /**
-     * Sends a letter.
-     *
-     * @throws IOException when no server took it
-     */
+    /** Sends an email. @throws IOException if no server accepts it */
     public void mail(List<String> to, Map<String, String> options, Post.Content letter)
             throws IOException, InterruptedException {
         Recipient recipient =
@@ -100,9 +85,9 @@ public final class DirectAlerts implements AutoCloseable {
                 if (failure.isLasting() || tries == Alerts.PAUSES.size()) {
                     throw new IOException(failure.getMessage(), failure);
                 }
-                LOG.warn("an alert is sent again: {}", failure.getMessage());
+                LOG.warn("retrying an alert: {}", failure.getMessage());
             }
-            // Each alert has a virtual thread of its own, which its owner interrupts at the end.
+            // Each alert has its own virtual thread, which its owner interrupts on shutdown.
             Thread.sleep(Alerts.PAUSES.get(tries));
         }
     }

@@ -1,15 +1,10 @@
 package io.aplomb.cluster.notify;
 
-/** Where a recipient's server is: {@code HOST}, {@code HOST:PORT}, {@code [IPV6]:PORT}. */
+/** Address of a recipient's server, written as {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}. */
 record HostPort(String host, int port) {
     private static final int MAX_PORT = 65_535;
 
-    /**
-     * Reads one.
-     *
-     * @param usual the port where none is written
-     * @throws Courier.UndeliveredException for what is none
-     */
+    /** Parses an address. @param usual the port to use if the text has none @throws Courier.UndeliveredException if the port is invalid */
     static HostPort read(String text, int usual) throws Courier.UndeliveredException {
         int colon = text.lastIndexOf(':');
         int close = text.lastIndexOf(']');
@@ -29,8 +24,8 @@ record HostPort(String host, int port) {
                 return port;
             }
         } catch (NumberFormatException none) {
-            // told below
+            // reported below
         }
-        throw new Courier.UndeliveredException(text + " is no HOST[:PORT]", true);
+        throw new Courier.UndeliveredException(text + " is not a valid HOST[:PORT]", true);
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** {@code aplomb:mail}: the recipient is an address, or several behind commas. */
+/** Alert channel {@code aplomb:mail}. The recipient is a comma-separated list of email addresses. */
 final class MailCourier implements Courier {
     private static final int RETRIES = 3;
     private static final int SMTP = 25;
@@ -43,7 +43,8 @@ final class MailCourier implements Courier {
         if (message.incident() > 0) {
             String incident = sender.clusterId() + '-' + message.incident();
             headers.put("X-Aplomb-Incident", incident);
-            // by this programs show what belongs together as one conversation (RFC 5322, 3.6.4)
+            // Mail clients use this header to group the messages of an incident into one thread
+            // (RFC 5322, 3.6.4).
             headers.put("References", "<incident-" + incident + "@aplomb.invalid>");
         }
         try {
@@ -68,7 +69,7 @@ final class MailCourier implements Courier {
                     case "no" -> Encryption.NONE;
                     case "starttls" -> Encryption.STARTTLS;
                     case "yes" -> Encryption.TLS;
-                    default -> throw new UndeliveredException("tls is no, starttls or yes", true);
+                    default -> throw new UndeliveredException("tls must be no, starttls or yes", true);
                 };
         int usual =
                 switch (encryption) {

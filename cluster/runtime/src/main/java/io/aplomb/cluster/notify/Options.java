@@ -7,15 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Options of recipients. Secrets are in files: everybody may read the configuration. */
+/** Accessors for the options of alert recipients. Secrets are kept in files, because every user may read the configuration. */
 final class Options {
     private Options() {}
 
-    /**
-     * The first line of the file that an option names.
-     *
-     * @throws Courier.UndeliveredException when there is no such file here
-     */
+    /** Returns the first line of the file that an option names, or empty if the option is not set. @throws Courier.UndeliveredException if the file cannot be read on this node */
     static Optional<String> secret(Recipient recipient, String option)
             throws Courier.UndeliveredException {
         Optional<String> file = recipient.option(option);
@@ -31,14 +27,14 @@ final class Options {
         }
     }
 
-    /** A number that an option gives. */
+    /** Returns the value of a numeric option, or the default if it is not set. */
     static int number(Recipient recipient, String option, int absent)
             throws Courier.UndeliveredException {
         String text = recipient.option(option).orElse("");
         try {
             return text.isEmpty() ? absent : Integer.parseUnsignedInt(text);
         } catch (NumberFormatException noNumber) {
-            throw new Courier.UndeliveredException(option + "=" + text + " is no number", true);
+            throw new Courier.UndeliveredException(option + "=" + text + " is not a number", true);
         }
     }
 }

@@ -19,17 +19,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs alert scripts as Pacemaker does: all in the environment, no arguments, nothing on standard
- * input; what takes longer than its time is killed with all it started.
- */
+/** Alert channel that runs scripts as Pacemaker does: all data is in the environment, with no arguments and an empty standard input. A script that times out is killed together with its descendants. */
 final class ScriptCourier implements Courier {
     private static final Logger LOG = LoggerFactory.getLogger(ScriptCourier.class);
 
-    /** Pacemaker's alerts run as this user. */
+    /** The user as which Pacemaker runs alert scripts. */
     private static final String PACEMAKERS = "hacluster";
 
-    /** What Pacemaker's behaviour is: scripts ask whether it is at least 1.1.15. */
+    /** The Pacemaker version reported to scripts, which check that it is at least 1.1.15. */
     private static final String VERSION = "2.1.5";
 
     private static final String PATH =
@@ -39,17 +36,15 @@ final class ScriptCourier implements Courier {
 
     private final List<String> become;
 
-    /** Runs them as the user of Pacemaker, where there is one, else as this process's. */
+    /** Creates a channel that runs scripts as Pacemaker's user if it exists, and otherwise as the current user. */
     ScriptCourier() {
         this(Accounts.user(PACEMAKERS));
     }
 
-    /**
-     * @param user as whom they run; empty for this process's own
-     */
+    /** Creates a channel. @param user the user to run scripts as, or empty for the current user */
     ScriptCourier(Optional<Accounts.User> user) {
         boolean other = user.isPresent() && Processes.getuid() == 0;
-        // setpriv(1) becomes the script: no process stays between
+        // setpriv(1) replaces itself with the script, so no intermediate process remains.
         this.become =
                 other
                         ? List.of(
@@ -104,7 +99,7 @@ final class ScriptCourier implements Courier {
                 throw new UndeliveredException(
                         "killed after " + recipient.timeoutMs() + " ms", true);
             }
-            // what it started may hold its output open: that is not waited for
+            // Background processes of the script may keep its output open, so wait only briefly.
             String said =
                     output.completeOnTimeout("", LAST_WORDS_MS, TimeUnit.MILLISECONDS)
                             .join()
@@ -129,7 +124,7 @@ final class ScriptCourier implements Courier {
     private static String printed(InputStream from) {
         try (from) {
             String text = new String(from.readNBytes(OUTPUT_BYTES), StandardCharsets.UTF_8);
-            // the rest is read, lest the script waits for somebody to do so
+            // Drain the rest, so that the script does not block on a full pipe.
             long _ = from.transferTo(OutputStream.nullOutputStream());
             return text;
         } catch (IOException killed) {

@@ -5,31 +5,24 @@ import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.Wording;
 import java.time.ZoneId;
 
-/**
- * Who tells.
- *
- * @param cluster its name
- * @param clusterId its identifier, which no other cluster has
- * @param node that tells
- * @param zone of the times it tells
- */
+/** Identity of the cluster node that sends an alert. @param cluster the cluster name @param clusterId the unique cluster ID @param node the name of the sending node @param zone the time zone for times in messages */
 record Sender(String cluster, String clusterId, String node, ZoneId zone) {
 
     private Wording wording(Recipient recipient) {
         return new Wording(Wording.language(recipient.option("lang").orElse("en")), zone);
     }
 
-    /** In one line, in the recipient's language. */
+    /** Returns a one-line summary in the recipient's language. */
     String subject(Recipient recipient, Message message) {
         return wording(recipient).subject(message);
     }
 
-    /** In full, in the recipient's language. */
+    /** Returns the full text in the recipient's language. */
     String text(Recipient recipient, Message message) {
         return wording(recipient).text(message, cluster, node);
     }
 
-    /** The same for each attempt to tell the same, by whatever node. */
+    /** Returns an ID that is the same for every attempt to deliver this message, from any node. */
     String deliveryId(Message message) {
         return clusterId + '-' + message.incident() + '-' + message.news().getLast().number();
     }

@@ -28,13 +28,7 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.smi.VariableBinding;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
-/**
- * {@code aplomb:snmp}: the recipient is {@code HOST[:PORT]}, which gets a trap of Pacemaker's MIB
- * for each message, with the variables in the order in which Pacemaker's {@code alert_snmp.sh} has
- * them.
- *
- * <p>Source: PACEMAKER-MIB; RFC 3416 section 4.2.6; RFC 2579 (DateAndTime).
- */
+/** Alert channel {@code aplomb:snmp}. The recipient is {@code HOST[:PORT]}. Each message becomes a trap of Pacemaker's MIB, with the variables in the same order as in Pacemaker's {@code alert_snmp.sh}. <p>Source: PACEMAKER-MIB; RFC 3416 section 4.2.6; RFC 2579 (DateAndTime). */
 final class TrapCourier implements Courier {
     private static final int RETRIES = 2;
     private static final int TRAP_PORT = 162;
@@ -43,7 +37,7 @@ final class TrapCourier implements Courier {
     private static final OID TRAP = new OID("1.3.6.1.4.1.32723.2.1");
     private static final OID SYSTEM_DATE = new OID("1.3.6.1.2.1.25.1.2");
 
-    /** What that script sends where there is nothing to say. */
+    /** Placeholder that {@code alert_snmp.sh} sends for a missing value. */
     private static final String NO_TEXT = "n/a";
 
     private static final int NO_NUMBER = Integer.MAX_VALUE;
@@ -90,7 +84,7 @@ final class TrapCourier implements Courier {
         }
     }
 
-    /** From any port of the family that the receiver has. */
+    /** Returns a transport bound to an ephemeral port in the receiver's address family. */
     private static DefaultUdpTransportMapping transport(UdpAddress to) throws IOException {
         boolean six = to.getInetAddress().getAddress().length > 4;
         return new DefaultUdpTransportMapping(
@@ -101,11 +95,11 @@ final class TrapCourier implements Courier {
         snmp.send(trap, target);
     }
 
-    /** Whether the receiver is to answer (RFC 3416, section 4.2.7). */
+    /** Returns whether to send an inform, which the receiver acknowledges (RFC 3416, section 4.2.7). */
     private static boolean inform(Recipient recipient) throws UndeliveredException {
         String wanted = recipient.option("inform").orElse("no");
         if (!wanted.equals("yes") && !wanted.equals("no")) {
-            throw new UndeliveredException("inform is yes or no", true);
+            throw new UndeliveredException("inform must be yes or no", true);
         }
         boolean inform = wanted.equals("yes");
         if (inform && recipient.option("version").orElse("2c").equals("3")) {
@@ -120,7 +114,7 @@ final class TrapCourier implements Courier {
         snmp.listen();
         PDU answer = snmp.send(pdu, target).getResponse();
         if (answer == null) {
-            throw new UndeliveredException("no answer to an inform", false);
+            throw new UndeliveredException("the inform was not acknowledged", false);
         }
         if (answer.getErrorStatus() != 0) {
             throw new UndeliveredException(answer.getErrorStatusText(), true);
@@ -135,7 +129,7 @@ final class TrapCourier implements Courier {
         try {
             return new UdpAddress(InetAddress.getByName(place.host()), place.port());
         } catch (UnknownHostException unknown) {
-            throw new UndeliveredException("nobody knows " + place.host(), false);
+            throw new UndeliveredException("unknown host " + place.host(), false);
         }
     }
 
@@ -185,7 +179,7 @@ final class TrapCourier implements Courier {
                         new Integer32(value == null ? NO_NUMBER : Integer.parseInt(value))));
     }
 
-    /** RFC 2579: year in two octets, then month to tenth of a second, then the way from UTC. */
+    /** Encodes a DateAndTime (RFC 2579): the year in two bytes, the month down to tenths of a second, and the offset from UTC. */
     static byte[] dateAndTime(ZonedDateTime time) {
         int offsetMinutes = time.getOffset().getTotalSeconds() / 60;
         return new byte[] {
@@ -203,7 +197,7 @@ final class TrapCourier implements Courier {
         };
     }
 
-    /** A trap of version 3. */
+    /** Creates an SNMPv3 PDU. */
     static ScopedPDU scoped(OctetString engine) {
         ScopedPDU pdu = new ScopedPDU();
         pdu.setContextEngineID(engine);

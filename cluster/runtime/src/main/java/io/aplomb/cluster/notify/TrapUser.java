@@ -31,12 +31,7 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
-/**
- * Who sends traps of SNMP version 3 (RFC 3414): a user of the engine that this node is. The sender
- * of a trap is the authority on its time, so each node has an engine of its own, named after it.
- *
- * @param engine {@code 80007fd304} and the octets of the node's name (RFC 3411, format 4)
- */
+/** SNMPv3 user (RFC 3414) as which this node sends traps. The sender of a trap is the authoritative engine for its time, so each node has its own engine ID, derived from its name. @param engine the engine ID: {@code 80007fd304} followed by the bytes of the node name (RFC 3411, format 4) */
 record TrapUser(
         OctetString engine,
         OctetString name,
@@ -45,12 +40,12 @@ record TrapUser(
         @Nullable OID privacy,
         @Nullable OctetString key) {
 
-    /** The number of Pacemaker's MIB, and "text follows". */
+    /** Engine ID prefix: the enterprise number of Pacemaker's MIB and the format byte for text. */
     private static final byte[] ENGINE = {(byte) 0x80, 0, 0x7f, (byte) 0xd3, 4};
 
     private static final int MAX_NAME = 27;
 
-    /** So the number of starts grows with each start, and fits for sixty years. */
+    /** Epoch for the engine boot count. The seconds since then increase with every start and fit in an int for sixty years. */
     private static final long FIRST_START_S = 1_700_000_000;
 
     static TrapUser of(Recipient recipient, Sender sender) throws UndeliveredException {
@@ -83,7 +78,7 @@ record TrapUser(
             case "SHA-512" -> AuthHMAC384SHA512.ID;
             default ->
                     throw new UndeliveredException(
-                            "auth-protocol is SHA, SHA-256 or SHA-512", true);
+                            "auth-protocol must be SHA, SHA-256 or SHA-512", true);
         };
     }
 
@@ -92,7 +87,7 @@ record TrapUser(
         return switch (wanted) {
             case "AES", "AES-128" -> PrivAES128.ID;
             case "AES-256" -> PrivAES256.ID;
-            default -> throw new UndeliveredException("priv-protocol is AES or AES-256", true);
+            default -> throw new UndeliveredException("priv-protocol must be AES or AES-256", true);
         };
     }
 

@@ -14,21 +14,13 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/**
- * The authorities that a receiver's certificate is checked against: those of a file, in place of
- * those that the Java machine trusts.
- */
+/** Loads the CA certificates against which a receiver's certificate is verified from a file, replacing the JVM's default trust store. */
 final class TrustFile {
     private static final String OPTION = "ca-file";
 
     private TrustFile() {}
 
-    /**
-     * What the option {@code ca-file} names: certificates in PEM form, read anew each time, for
-     * they are replaced.
-     *
-     * @throws Courier.UndeliveredException when there is no such file here, or no certificate in it
-     */
+    /** Returns a context that trusts the PEM certificates in the file named by the option {@code ca-file}. The file is read on every call, because certificates get replaced. @throws Courier.UndeliveredException if the file cannot be read on this node or contains no certificate */
     static Optional<SSLContext> of(Recipient recipient) throws Courier.UndeliveredException {
         Optional<String> file = recipient.option(OPTION);
         if (file.isEmpty()) {
@@ -54,7 +46,7 @@ final class TrustFile {
             store.setCertificateEntry("ca" + store.size(), each);
         }
         if (store.size() == 0) {
-            throw new CertificateException("there is no certificate in it");
+            throw new CertificateException("the file contains no certificate");
         }
         TrustManagerFactory trust =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -26,7 +26,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
-/** {@code aplomb:webhook}: the recipient is a URL, which gets a JSON object by POST. */
+/** Alert channel {@code aplomb:webhook}. The recipient is a URL to which a JSON object is posted. */
 final class WebhookCourier implements Courier, AutoCloseable {
     private static final int RETRIES = 3;
     private static final String HMAC = "HmacSHA256";
@@ -79,7 +79,7 @@ final class WebhookCourier implements Courier, AutoCloseable {
         int status = response.statusCode();
         if (status / 100 != 2) {
             boolean lasting = status / 100 != 5 && status != REQUEST_TIMEOUT && status != TOO_MANY;
-            throw new UndeliveredException("answered with status " + status, lasting);
+            throw new UndeliveredException("the server returned status " + status, lasting);
         }
     }
 
@@ -108,7 +108,7 @@ final class WebhookCourier implements Courier, AutoCloseable {
         return request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
     }
 
-    /** By this the receiver knows who sent it, and that nobody changed it (RFC 2104). */
+    /** Returns the HMAC (RFC 2104) with which the receiver verifies the origin and integrity of the body. */
     static String signature(String secret, byte[] body) {
         try {
             Mac mac = Mac.getInstance(HMAC);

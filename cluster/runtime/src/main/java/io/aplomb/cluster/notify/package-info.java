@@ -1,7 +1,4 @@
-/**
- * Tells people and programs what happens in the cluster: scripts, mail, webhooks, SNMP traps. What
- * is told to whom is decided in {@link io.aplomb.cluster.alert}.
- */
+/** Delivery of cluster alerts through scripts, email, webhooks and SNMP traps. {@link io.aplomb.cluster.alert} decides which alerts go to which recipients. */
 @NullMarked
 package io.aplomb.cluster.notify;
 

@@ -29,10 +29,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * What certificates of ours look like (RFC 5280). All are valid from 1970 on: a machine whose clock
- * battery is dead must still be let in; only the end of validity protects anybody.
- */
+/** Builder for the cluster's X.509 certificates (RFC 5280). All are valid from 1970, so that a machine with a dead clock battery can still connect; only the expiry date provides any protection. */
 final class CertificateForm {
 
     private static final int SERIAL_BITS = 127;
@@ -48,7 +45,7 @@ final class CertificateForm {
         this.notAfter = notAfter;
     }
 
-    /** Signs certificates of nodes and nothing below them. */
+    /** Returns a self-signed CA certificate that may sign node certificates but no intermediate CAs. */
     X509Certificate authority(PrivateKey own) throws CertificateException {
         return signed(
                 subject,
@@ -66,7 +63,7 @@ final class CertificateForm {
                                         extensions.createSubjectKeyIdentifier(key)));
     }
 
-    /** For both ends of TLS, signed by an authority. */
+    /** Returns a node certificate for TLS client and server use, signed by the CA. */
     X509Certificate node(ClusterAuthority by, NodeSubject of, List<InetAddress> addresses)
             throws CertificateException {
         List<GeneralName> names = new ArrayList<>();
@@ -90,7 +87,7 @@ final class CertificateForm {
                                                 by.certificate().getPublicKey())));
     }
 
-    /** For both ends of TLS, vouched for by nobody. */
+    /** Returns a self-signed certificate for TLS client and server use. */
     X509Certificate selfMade(PrivateKey own) throws CertificateException {
         return signed(subject, own, (builder, _) -> endEntity(builder));
     }
@@ -128,7 +125,7 @@ final class CertificateForm {
         }
     }
 
-    /** Adds what a kind of certificate says of itself. */
+    /** Adds the extensions for one kind of certificate. */
     private interface Extensions {
         X509v3CertificateBuilder add(X509v3CertificateBuilder to, JcaX509ExtensionUtils made)
                 throws IOException, CertificateException;

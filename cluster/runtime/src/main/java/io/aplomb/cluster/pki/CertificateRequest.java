@@ -14,17 +14,14 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/**
- * A public key with the proof that who sent it has the private one (PKCS #10, RFC 2986). So a
- * node's private key never leaves its machine.
- */
+/** Certificate signing requests (PKCS #10, RFC 2986). A request proves possession of the private key, so a node's private key never leaves its machine. */
 public final class CertificateRequest {
 
     private CertificateRequest() {}
 
-    /** Makes one, as DER octets, under a node's name. */
+    /** Returns a DER-encoded request for the named node. */
     public static byte[] of(KeyPair pair, String node) throws GeneralSecurityException {
-        Check.argument(NodeSubject.isName(node), "no name of a node: " + node);
+        Check.argument(NodeSubject.isName(node), "invalid node name: " + node);
         try {
             return new JcaPKCS10CertificationRequestBuilder(
                             new X500NameBuilder().addRDN(BCStyle.CN, node).build(),
@@ -36,23 +33,18 @@ public final class CertificateRequest {
         }
     }
 
-    /**
-     * The key in a request.
-     *
-     * @throws GeneralSecurityException when it is malformed, of another algorithm than ours, or not
-     *     signed by that key
-     */
+    /** Verifies a request and returns its public key. @throws GeneralSecurityException if the request is malformed, uses an unsupported algorithm or is not signed by that key */
     public static PublicKey verified(byte[] request) throws GeneralSecurityException {
         try {
             JcaPKCS10CertificationRequest read = new JcaPKCS10CertificationRequest(request);
             PublicKey key = read.getPublicKey();
             if (!Keys.ALGORITHM.equals(key.getAlgorithm())
                     || !read.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
-                throw new GeneralSecurityException("a request not signed by its own key");
+                throw new GeneralSecurityException("the request is not signed by its own key");
             }
             return key;
         } catch (IOException | PKCSException | OperatorCreationException malformed) {
-            throw new GeneralSecurityException("no request for a certificate", malformed);
+            throw new GeneralSecurityException("malformed certificate request", malformed);
         }
     }
 }

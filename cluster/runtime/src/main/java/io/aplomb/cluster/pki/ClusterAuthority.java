@@ -20,27 +20,20 @@ import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/**
- * The certificate authority of one cluster alone. Every node that may let others in has its key;
- * who has the key can make a member of anybody, as root on any member can in any case. Immutable;
- * any thread.
- *
- * @param certificate signed by itself; what all nodes trust
- * @param key signs certificates of nodes
- */
+/** The private certificate authority of one cluster. Every node that may admit others has its key. The holder of the key can make any machine a member, which root on any member can do anyway. Immutable. @param certificate the self-signed certificate that all nodes trust @param key the key that signs node certificates */
 public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
 
-    /** Longer than the machines live: an authority that ends takes its cluster with it. */
+    /** Longer than the life of the machines, because the cluster stops working when its CA expires. */
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(40 * 365);
 
-    /** Renewed when half of it is over ({@link ClusterIdentity#isRenewalDue}). */
+    /** Lifetime of a node certificate, which is renewed after half of it ({@link ClusterIdentity#isRenewalDue}). */
     static final Duration NODE_LIFE = Duration.ofDays(2 * 365);
 
     private static final String FILE = "pki/ca-key.pem";
 
-    /** Makes the authority of a new cluster. */
+    /** Creates the CA of a new cluster. */
     public static ClusterAuthority create(String cluster, Instant now) throws CertificateException {
-        Check.argument(NodeSubject.isName(cluster), "no name of a cluster: " + cluster);
+        Check.argument(NodeSubject.isName(cluster), "invalid cluster name: " + cluster);
         KeyPair pair = Keys.generate();
         var name =
                 new X500NameBuilder()
@@ -53,13 +46,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 pair.getPrivate());
     }
 
-    /**
-     * Gives a node its certificate.
-     *
-     * @param key the node's public key, which it has proved to own ({@link CertificateRequest})
-     * @param addresses may be named in place of the node; empty is well, as nodes are known by
-     *     their identity
-     */
+    /** Issues a node certificate. @param key the node's public key, whose possession it has proved ({@link CertificateRequest}) @param addresses IP addresses to add as alternative names; may be empty, because nodes are recognized by their identity */
     public X509Certificate issue(
             NodeSubject node, PublicKey key, List<InetAddress> addresses, Instant now)
             throws CertificateException {
@@ -67,7 +54,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 .node(this, node, addresses);
     }
 
-    /** A new key and certificate for a node, both made here. */
+    /** Generates a key and a certificate for a node locally. */
     public ClusterIdentity identity(NodeSubject node, List<InetAddress> addresses, Instant now)
             throws CertificateException {
         KeyPair pair = Keys.generate();
@@ -78,11 +65,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
                 certificate);
     }
 
-    /**
-     * The authority kept in a state directory; empty when there is none.
-     *
-     * @throws IOException when it cannot be read or is damaged
-     */
+    /** Loads the CA from a state directory, or returns empty if there is none. @throws IOException if the file is unreadable or damaged */
     public static Optional<ClusterAuthority> load(Path state) throws IOException {
         Path file = state.resolve(FILE);
         if (!Files.exists(file)) {
@@ -93,7 +76,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
             ClusterAuthority found =
                     new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text));
             if (!Keys.belong(found.key, found.certificate.getPublicKey())) {
-                throw new IOException(file + ": the key is not that of the certificate");
+                throw new IOException(file + ": the key does not match the certificate");
             }
             return Optional.of(found);
         } catch (GeneralSecurityException damaged) {
@@ -101,7 +84,7 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /** Keeps it in a state directory, readable by its owner only. */
+    /** Saves the CA in a state directory, readable only by its owner. */
     public void save(Path state) throws IOException {
         try {
             SecretFile.write(
@@ -112,12 +95,12 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /** Both as octets, for another member. */
+    /** Returns the key and the certificate in PEM format, for transfer to another member. */
     public byte[] encoded() throws CertificateException {
         return (Pem.of(key) + Pem.of(certificate)).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The reverse of {@link #encoded}. */
+    /** Decodes the result of {@link #encoded}. */
     public static ClusterAuthority decoded(byte[] octets) throws GeneralSecurityException {
         String text = new String(octets, StandardCharsets.US_ASCII);
         return new ClusterAuthority(Pem.certificate(text), Pem.privateKey(text));

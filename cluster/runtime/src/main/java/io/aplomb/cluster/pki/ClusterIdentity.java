@@ -13,36 +13,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Who a node is among the nodes of its cluster. Immutable; any thread.
- *
- * @param subject what the certificate says
- * @param key the node's own
- * @param certificate for that key
- * @param authority who signed it, and all that this node trusts
- */
+/** A node's identity within its cluster. Immutable. @param subject the subject of the certificate @param key the node's private key @param certificate the certificate for that key @param authority the CA certificate, which is the node's only trust anchor */
 public record ClusterIdentity(
         NodeSubject subject,
         PrivateKey key,
         X509Certificate certificate,
         X509Certificate authority) {
 
-    /** Key and certificates in one file, so that they change together. */
+    /** The key and its certificate share one file, so that they are replaced atomically. */
     private static final String FILE = "pki/node.pem";
 
     private static final String AUTHORITY_FILE = "pki/ca.pem";
 
-    /** The name of the node. */
+    /** Returns the node name. */
     public String name() {
         return subject.node();
     }
 
-    /**
-     * From what a node was given for its own key.
-     *
-     * @throws GeneralSecurityException when the certificate is not for that key, or not signed by
-     *     that authority
-     */
+    /** Creates an identity from a key and the certificate issued for it. @throws GeneralSecurityException if the certificate is for another key or is not signed by the CA */
     public static ClusterIdentity of(
             PrivateKey key, X509Certificate certificate, X509Certificate authority)
             throws GeneralSecurityException {
@@ -53,17 +41,13 @@ public record ClusterIdentity(
         return new ClusterIdentity(NodeSubject.of(certificate), key, certificate, authority);
     }
 
-    /** As the other, from DER octets. */
+    /** Creates an identity from a key and DER-encoded certificates. */
     public static ClusterIdentity of(PrivateKey key, byte[] certificate, byte[] authority)
             throws GeneralSecurityException {
         return of(key, Pem.certificate(certificate), Pem.certificate(authority));
     }
 
-    /**
-     * The identity kept in a state directory; empty when the node is in no cluster.
-     *
-     * @throws IOException when it cannot be read or is damaged
-     */
+    /** Loads the identity from a state directory, or returns empty if the node is not in a cluster. @throws IOException if a file is unreadable or damaged */
     public static Optional<ClusterIdentity> load(Path state) throws IOException {
         Path file = state.resolve(FILE);
         if (!Files.exists(file)) {
@@ -80,7 +64,7 @@ public record ClusterIdentity(
         }
     }
 
-    /** Keeps it in a state directory, readable by its owner only. */
+    /** Saves the identity in a state directory, readable only by its owner. */
     public void save(Path state) throws IOException {
         try {
             SecretFile.write(
@@ -94,24 +78,24 @@ public record ClusterIdentity(
         }
     }
 
-    /** Removes identity and authority: the node is in no cluster any more. */
+    /** Deletes the identity and the CA from a state directory. */
     public static void forget(Path state) throws IOException {
         SecretFile.delete(state.resolve(FILE));
         SecretFile.delete(state.resolve(AUTHORITY_FILE));
         SecretFile.delete(state.resolve("pki/ca-key.pem"));
     }
 
-    /** Whether half of the certificate's life is over, and a new one should be asked for. */
+    /** Returns whether half of the certificate's lifetime has passed, so that it should be renewed. */
     public boolean isRenewalDue(Instant now) {
         Duration rest = Duration.between(now, certificate.getNotAfter().toInstant());
         return rest.compareTo(ClusterAuthority.NODE_LIFE.dividedBy(2)) < 0;
     }
 
-    /** The same node with a newer certificate for the same key. */
+    /** Returns this identity with a newer certificate for the same key. */
     public ClusterIdentity renewed(X509Certificate newer) throws GeneralSecurityException {
         ClusterIdentity next = of(key, newer, authority);
         if (!next.subject.equals(subject)) {
-            throw new CertificateException("a certificate for " + next.subject);
+            throw new CertificateException("the certificate is for another subject: " + next.subject);
         }
         return next;
     }

@@ -16,32 +16,24 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** TLS 1.3 between the nodes of a cluster, both sides with certificates (RFC 8446). */
+/** TLS 1.3 with mutual certificate authentication between cluster nodes (RFC 8446). */
 public final class ClusterTls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
-    /**
-     * A resumed session is not checked for membership again, so sessions end at once for practical
-     * purposes; a full handshake costs milliseconds and is rare.
-     */
+    /** Session timeout. It effectively disables resumption, which would skip the membership check. Full handshakes are rare and take milliseconds. */
     private static final int SESSION_S = 1;
 
     private ClusterTls() {}
 
-    /**
-     * For connections of a node. The membership is asked at each handshake.
-     *
-     * @param members who may talk to us now; called by the threads that shake hands
-     * @param clock for the end of certificates
-     */
+    /** Returns a context for a node's connections that checks membership at every handshake. @param members decides which nodes may connect; called on the handshake threads @param clock the clock for checking certificate expiry */
     public static SSLContext context(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock)
             throws GeneralSecurityException {
         return context(keyManager(identity), trustManager(identity, members, clock));
     }
 
-    /** A context for those; used by engines and sockets alike. */
+    /** Returns a context with the given key manager and trust manager, for both engines and sockets. */
     public static SSLContext context(KeyManager own, X509ExtendedTrustManager trusted)
             throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance(PROTOCOLS[0]);
@@ -51,7 +43,7 @@ public final class ClusterTls {
         return context;
     }
 
-    /** An engine for one end of one connection. */
+    /** Returns an engine for one end of a connection. */
     public static SSLEngine engine(SSLContext context, boolean client) {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(client);
@@ -59,19 +51,19 @@ public final class ClusterTls {
         return engine;
     }
 
-    /** TLS 1.3 only, and a certificate of the client is asked for. */
+    /** Restricts parameters to TLS 1.3 and requires a client certificate. */
     public static SSLParameters parameters(SSLParameters of) {
         of.setProtocols(PROTOCOLS);
         of.setNeedClientAuth(true);
         return of;
     }
 
-    /** Shows the node's certificate. */
+    /** Returns a key manager that presents the node's certificate. */
     public static KeyManager keyManager(ClusterIdentity identity) throws GeneralSecurityException {
         return keyManager(identity.key(), identity.certificate());
     }
 
-    /** Shows a certificate. */
+    /** Returns a key manager that presents the given certificate. */
     public static KeyManager keyManager(PrivateKey key, X509Certificate certificate)
             throws GeneralSecurityException {
         char[] inMemory = new char[0];
@@ -83,14 +75,11 @@ public final class ClusterTls {
             factory.init(store, inMemory);
             return factory.getKeyManagers()[0];
         } catch (IOException impossible) {
-            throw new GeneralSecurityException("a store in memory", impossible);
+            throw new GeneralSecurityException("cannot create an in-memory key store", impossible);
         }
     }
 
-    /**
-     * Trusts the certificates of nodes that are members when they are shown, whatever host they are
-     * on.
-     */
+    /** Returns a trust manager that accepts the certificates of current members, regardless of host name. */
     public static X509ExtendedTrustManager trustManager(
             ClusterIdentity identity, Predicate<NodeSubject> members, InstantSource clock) {
         return new MembershipTrust(identity.authority(), members, clock);

@@ -17,16 +17,13 @@ import java.util.Base64;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 
-/**
- * Who a machine is before and outside of any cluster: a key, and a certificate that it made itself.
- * Others know it by the fingerprint.
- */
+/** A machine's identity independent of any cluster: a key and a self-signed certificate. Other machines recognize it by its fingerprint. Immutable. */
 public record HostIdentity(PrivateKey key, X509Certificate certificate) {
 
     private static final String FILE = "pki/host.pem";
     private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z"); // RFC 5280, 4.1.2.5
 
-    /** The identity in a state directory, made at the first time. */
+    /** Loads the identity from a state directory, creating it on first use. */
     public static HostIdentity of(Path state) throws IOException {
         Path file = state.resolve(FILE);
         try {
@@ -53,12 +50,12 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
                 new CertificateForm(name, pair.getPublic(), NEVER).selfMade(pair.getPrivate()));
     }
 
-    /** {@link #fingerprint(X509Certificate)} of its certificate. */
+    /** Returns the {@link #fingerprint(X509Certificate) fingerprint} of this identity's certificate. */
     public String fingerprint() {
         return fingerprint(certificate);
     }
 
-    /** {@code SHA256:} and the hash of a certificate in Base64 without padding, as ssh has it. */
+    /** Returns {@code SHA256:} followed by the certificate's hash in unpadded Base64, in the style of ssh. */
     public static String fingerprint(X509Certificate certificate) {
         try {
             return "SHA256:"

@@ -9,7 +9,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 
-/** Keys of clusters: ECDSA on the curve P-256, which every TLS 1.3 has (RFC 8446, 9.1). */
+/** Cluster key pairs: ECDSA on curve P-256, which every TLS 1.3 implementation supports (RFC 8446, 9.1). */
 public final class Keys {
 
     static final String SIGNATURE = "SHA256withECDSA";
@@ -19,18 +19,18 @@ public final class Keys {
 
     private Keys() {}
 
-    /** Makes a new pair. */
+    /** Generates a key pair. */
     public static KeyPair generate() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
             generator.initialize(new ECGenParameterSpec(CURVE));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException absent) {
-            throw new IllegalStateException("this Java has no " + CURVE, absent);
+            throw new IllegalStateException("this JVM does not support " + CURVE, absent);
         }
     }
 
-    /** Whether both are of one pair. */
+    /** Returns whether a private key and a public key form a pair. */
     static boolean belong(PrivateKey secret, PublicKey known) throws GeneralSecurityException {
         byte[] probe = {1, 2, 3};
         Signature signer = Signature.getInstance(SIGNATURE);

@@ -17,11 +17,7 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * Trusts certificates that the cluster's authority signed, that have not ended, and whose node is a
- * member now: a node is shut out by leaving the membership, there is no list of revoked ones. Host
- * names mean nothing here. Thread-safe when the predicate is.
- */
+/** Trust manager that accepts unexpired certificates signed by the cluster CA whose node is currently a member. Removing a node from the membership locks it out, so no revocation list is needed. Host names are not checked. Thread-safe if the predicate is. */
 final class MembershipTrust extends X509ExtendedTrustManager {
 
     private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
@@ -61,12 +57,12 @@ final class MembershipTrust extends X509ExtendedTrustManager {
         }
         List<String> uses = leaf.getExtendedKeyUsage();
         if (uses == null || !uses.contains(use)) {
-            throw new CertificateException("a certificate for another use");
+            throw new CertificateException("the certificate is not valid for this use");
         }
         NodeSubject subject = NodeSubject.of(leaf);
         if (!members.test(subject)) {
             throw new CertificateException(
-                    "node " + subject.node() + " (" + subject.id() + ") is no member");
+                    "node " + subject.node() + " (" + subject.id() + ") is not a member");
         }
     }
 

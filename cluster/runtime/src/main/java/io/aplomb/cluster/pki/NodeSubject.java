@@ -14,55 +14,44 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
-/**
- * Whom a certificate of a cluster is for. A node that was removed and comes back has another
- * identity under the same name, so its old certificate is worth nothing.
- *
- * @param cluster the name of the cluster
- * @param node the name of the node, unique in the cluster at any one time
- * @param id its identity, chosen at random when it joined; never used twice
- */
+/** The subject of a node certificate. A node that is removed and added again gets a new ID under the same name, which invalidates its old certificate. @param cluster the cluster name @param node the node name, unique among the current members @param id a random ID assigned when the node joined and never reused */
 public record NodeSubject(String cluster, String node, UUID id) {
 
-    /** Longest name of a cluster or node: a host name has no more octets (RFC 1035, 2.3.4). */
+    /** Maximum length of a cluster or node name, equal to that of a host name (RFC 1035, 2.3.4). */
     public static final int NAME_CHARS = 255;
 
     private static final String ID_PREFIX = "urn:uuid:";
     private static final int URI = 6;
 
     public NodeSubject {
-        Check.argument(isName(cluster), "no name of a cluster: " + cluster);
-        Check.argument(isName(node), "no name of a node: " + node);
+        Check.argument(isName(cluster), "invalid cluster name: " + cluster);
+        Check.argument(isName(node), "invalid node name: " + node);
     }
 
-    /** Whether a cluster or node may be called so: 1 to 255 printable characters, no blank. */
+    /** Returns whether a string is a valid cluster or node name: 1 to 255 printable ASCII characters without spaces. */
     public static boolean isName(String name) {
         return !name.isEmpty()
                 && name.length() <= NAME_CHARS
                 && name.chars().allMatch(c -> c > ' ' && c < 0x7f);
     }
 
-    /**
-     * Reads it from a certificate, which is not verified here.
-     *
-     * @throws CertificateException when it is not one of a node
-     */
+    /** Extracts the subject from a certificate without verifying it. @throws CertificateException if it is not a node certificate */
     public static NodeSubject of(X509Certificate certificate) throws CertificateException {
         try {
             X500Name name = new JcaX509CertificateHolder(certificate).getSubject();
             return new NodeSubject(only(name, BCStyle.O), only(name, BCStyle.CN), id(certificate));
         } catch (CertificateEncodingException | IllegalArgumentException malformed) {
             throw new CertificateException(
-                    "not the certificate of a node: " + malformed.getMessage(), malformed);
+                    "not a node certificate: " + malformed.getMessage(), malformed);
         }
     }
 
-    /** {@code O=cluster,CN=node}. */
+    /** Returns the name {@code O=cluster,CN=node}. */
     X500Name distinguishedName() {
         return new X500NameBuilder().addRDN(BCStyle.O, cluster).addRDN(BCStyle.CN, node).build();
     }
 
-    /** The identity as in the certificate's alternative names (RFC 9562, 4). */
+    /** Returns the ID as the URN used in the certificate's alternative names (RFC 9562, 4). */
     String idUri() {
         return ID_PREFIX + id;
     }
@@ -78,13 +67,13 @@ public record NodeSubject(String cluster, String node, UUID id) {
                 }
             }
         }
-        throw new CertificateException("not the certificate of a node: no identity");
+        throw new CertificateException("not a node certificate: no node ID");
     }
 
     private static String only(X500Name name, ASN1ObjectIdentifier attribute) {
         RDN[] found = name.getRDNs(attribute);
         Check.argument(
-                found.length == 1, "not one " + BCStyle.INSTANCE.oidToDisplayName(attribute));
+                found.length == 1, "expected exactly one " + BCStyle.INSTANCE.oidToDisplayName(attribute));
         return IETFUtils.valueToString(found[0].getFirst().getValue());
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keys and certificates as text that openssl(1) reads (RFC 7468). */
+/** Encodes and decodes keys and certificates in the PEM format that openssl(1) reads (RFC 7468). */
 final class Pem {
 
     private static final String CERTIFICATE = "CERTIFICATE";
@@ -34,28 +34,28 @@ final class Pem {
         return block(PRIVATE_KEY, key.getEncoded());
     }
 
-    /** The first certificate of a text. */
+    /** Returns the first certificate in PEM text. */
     static X509Certificate certificate(String text) throws GeneralSecurityException {
         return certificate(
                 find(CERTIFICATE, text)
-                        .orElseThrow(() -> new CertificateException("no certificate in it")));
+                        .orElseThrow(() -> new CertificateException("no certificate found")));
     }
 
-    /** A certificate from its DER octets. */
+    /** Decodes a DER-encoded certificate. */
     static X509Certificate certificate(byte[] der) throws CertificateException {
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509")
                         .generateCertificate(new ByteArrayInputStream(der));
     }
 
-    /** The first private key of a text. */
+    /** Returns the first private key in PEM text. */
     static PrivateKey privateKey(String text) throws GeneralSecurityException {
         return privateKey(
                 find(PRIVATE_KEY, text)
-                        .orElseThrow(() -> new GeneralSecurityException("no private key in it")));
+                        .orElseThrow(() -> new GeneralSecurityException("no private key found")));
     }
 
-    /** A private key from its PKCS #8 octets. */
+    /** Decodes a PKCS #8 private key. */
     static PrivateKey privateKey(byte[] pkcs8) throws GeneralSecurityException {
         return KeyFactory.getInstance(Keys.ALGORITHM)
                 .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));

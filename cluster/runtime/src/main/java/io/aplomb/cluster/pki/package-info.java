@@ -1,7 +1,4 @@
-/**
- * Who is who in a cluster: a certificate authority for that cluster alone, one key and certificate
- * for each node, and TLS that trusts nothing else. docs/cluster-security.md.
- */
+/** Cluster identities: a private certificate authority per cluster, a key and certificate per node, and TLS that trusts only those. See docs/cluster-security.md. */
 @NullMarked
 package io.aplomb.cluster.pki;
 

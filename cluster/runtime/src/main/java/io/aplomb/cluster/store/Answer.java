@@ -3,14 +3,14 @@ package io.aplomb.cluster.store;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** What the machine's side tells the submitter's: how it went, and the reply of the command. */
+/** Result that the state machine returns to the submitter: the outcome and the command's reply. */
 record Answer(Kind kind, byte[] reply) {
     enum Kind {
-        /** Applied, now or when it came first. */
+        /** Applied, either now or on its first submission. */
         DONE,
-        /** Not applied now: the session is not known, no longer or never. */
+        /** Not applied, because the session has expired or never existed. */
         NO_SESSION,
-        /** Not applied now: its submitter had settled it. */
+        /** Not applied, because the submitter had already settled this sequence number. */
         SETTLED
     }
 

@@ -4,10 +4,7 @@ import io.aplomb.cluster.store.ReplicatedMachine.Applied;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * What an entry does to sessions and machine; the same in the running store and when a log is read
- * again.
- */
+/** Applies a log entry to the sessions and the state machine. Used both by the running store and when a log is replayed. */
 final class Applying {
     private final Sessions sessions;
     private final ReplicatedMachine machine;
@@ -41,7 +38,7 @@ final class Applying {
         return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     }
 
-    /** The command, when the machine has seen it now for the first time. */
+    /** Returns the command of the last entry if it was applied for the first time, not as a duplicate. */
     Optional<byte[]> fresh() {
         return fresh;
     }

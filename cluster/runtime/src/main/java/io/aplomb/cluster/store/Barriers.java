@@ -7,31 +7,18 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Waits until this node's machine holds what was agreed on: a mark goes through the log, and what
- * was acknowledged before it was asked for stands before it. Calls that come while a mark is on its
- * way share the next one.
- *
- * <p>Rejected: Ratis's linearizable read, which spares the write. Its leader asks the others
- * whether it still leads only when something was agreed on since it last asked (ReadIndexHeartbeats
- * of Ratis 3.3.0), so that one that was cut off answers from the past until it steps down.
- *
- * <p>Thread-safe.
- */
+/** Read barrier that waits until this node's state machine has applied everything committed so far. It appends a marker to the log, which follows every entry acknowledged before the call. Calls that arrive while a marker is in flight share the next one. <p>Ratis's linearizable read would save the write but is not used. Its leader confirms its leadership only if something was committed since the last confirmation (ReadIndexHeartbeats in Ratis 3.3.0), so a partitioned leader returns stale data until it steps down. <p>Thread-safe. */
 final class Barriers {
     private final Function<Duration, CompletableFuture<Long>> mark;
     private final LongFunction<CompletableFuture<Void>> applied;
     private final Duration deadline;
 
-    /** Whose mark goes next; null when nobody waits for one that has not yet begun. */
+    /** The future shared by the callers waiting for the next marker, or null if there are none. */
     private @Nullable CompletableFuture<Void> next; // guarded by this
 
     private boolean underWay; // guarded by this
 
-    /**
-     * @param mark sends a mark, and tells its index
-     * @param applied done when this node has applied all up to an index
-     */
+    /** Creates an instance. @param mark appends a marker and returns its index @param applied completes when this node has applied all entries up to an index */
     Barriers(
             Function<Duration, CompletableFuture<Long>> mark,
             LongFunction<CompletableFuture<Void>> applied,
@@ -82,7 +69,7 @@ final class Barriers {
                                     } else {
                                         reached.completeExceptionally(
                                                 new StoreException.NoLeader(
-                                                        "nobody could say in time what was agreed on"));
+                                                        "timed out waiting for a leader to confirm the committed state"));
                                     }
                                     begin();
                                 },

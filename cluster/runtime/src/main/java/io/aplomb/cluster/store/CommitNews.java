@@ -4,18 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/**
- * Has the others told at once how far the log is agreed on. Ratis tells a follower with the next
- * entry or the next heartbeat, which comes half a minimal election timeout later, and until then no
- * node but the leader acts on what was agreed on. A linearizable read makes the leader ask all of
- * them whether it still leads, and what it asks them with tells them (LeaderStateImpl.getReadIndex
- * of Ratis 3.3.0).
- *
- * <p>One read at a time: what is agreed on meanwhile shares the next one, so that a load of writes
- * costs one round more per round trip.
- *
- * <p>Thread-safe.
- */
+/** Propagates the commit index to followers immediately. Ratis sends it only with the next entry or heartbeat, which can take half the minimum election timeout, and until then only the leader acts on the commit. A linearizable read makes the leader confirm its leadership with all followers, and those messages carry the commit index (LeaderStateImpl.getReadIndex in Ratis 3.3.0). <p>Only one read is in flight at a time. Commits in the meantime share the next one, so a write load costs one extra round per round trip. <p>Thread-safe. */
 final class CommitNews {
     private static final int IDLE = 0;
     private static final int UNDER_WAY = 1;
@@ -24,14 +13,12 @@ final class CommitNews {
     private final Supplier<? extends CompletableFuture<?>> read;
     private final AtomicInteger phase = new AtomicInteger(IDLE);
 
-    /**
-     * @param read begins a read; what it comes to is no matter, as long as it ends
-     */
+    /** Creates a propagator. @param read starts a read; its result is ignored, but it must complete */
     CommitNews(Supplier<? extends CompletableFuture<?>> read) {
         this.read = read;
     }
 
-    /** Something was agreed on, and this node leads. Does not wait. */
+    /** Called on the leader after a commit. Does not block. */
     void committed() {
         if (phase.getAndUpdate(now -> now == IDLE ? UNDER_WAY : ONCE_MORE) == IDLE) {
             begin();

@@ -10,11 +10,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 
-/** Files that are there whole, or not at all, whenever the power goes. */
+/** File operations that are atomic and durable across a power failure. */
 final class Durable {
     private Durable() {}
 
-    /** Writes beside the target, to the disk, then takes its name. */
+    /** Writes a temporary file next to the target, syncs it and renames it to the target. */
     static void replace(Path target, byte[] content) throws IOException {
         Path fresh = target.resolveSibling(target.getFileName() + ".new");
         try (FileChannel channel =
@@ -37,7 +37,7 @@ final class Durable {
         syncFolder(fresh.resolveSibling(""));
     }
 
-    /** Makes names that were given or taken away in a folder last. */
+    /** Syncs a directory, which makes the creation, renaming and deletion of its entries durable. */
     static void syncFolder(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

@@ -7,15 +7,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/**
- * What stands in the log around a command, so that a command sent twice is applied once (Ongaro,
- * "Consensus: Bridging Theory and Practice", 6.3).
- *
- * @param session whose command; {@link #NEW_SESSION} asks for a session, {@link #MARK} for nothing
- *     but an index
- * @param sequence of the command within its session
- * @param settled all sequences below are settled: their submitter will not send them again
- */
+/** Log wrapper around a command that ensures that a command sent twice is applied once (Ongaro, "Consensus: Bridging Theory and Practice", 6.3). @param session the client session; {@link #NEW_SESSION} opens a session, and {@link #MARK} only obtains a log index @param sequence the command's sequence number within its session @param settled the submitter will not resend any command with a lower sequence number */
 record Envelope(long session, long sequence, long settled, byte[] command) {
     static final long NEW_SESSION = 0;
     static final long MARK = -1;
@@ -24,7 +16,7 @@ record Envelope(long session, long sequence, long settled, byte[] command) {
     private static final byte DEFLATED = 2;
     private static final int HEAD_LENGTH = 1 + 3 * Long.BYTES + Integer.BYTES;
 
-    /** Below, deflating gains too little. */
+    /** Minimum size for compression. Smaller commands gain too little. */
     private static final int DEFLATED_FROM = 4096;
 
     byte[] encode() {
@@ -54,7 +46,7 @@ record Envelope(long session, long sequence, long settled, byte[] command) {
                     case PLAIN -> body;
                     case DEFLATED -> inflate(body, length);
                     default ->
-                            throw new IllegalArgumentException("a command of unknown form " + form);
+                            throw new IllegalArgumentException("unknown command encoding " + form);
                 };
         return new Envelope(session, sequence, settled, command);
     }
@@ -85,11 +77,11 @@ record Envelope(long session, long sequence, long settled, byte[] command) {
                 at += more;
             }
             if (at != length) {
-                throw new IllegalArgumentException("a command is shorter than it says");
+                throw new IllegalArgumentException("a command is shorter than its declared length");
             }
             return plain;
         } catch (DataFormatException broken) {
-            throw new IllegalArgumentException("a command cannot be read", broken);
+            throw new IllegalArgumentException("cannot decompress a command", broken);
         }
     }
 

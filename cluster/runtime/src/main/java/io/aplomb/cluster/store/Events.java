@@ -10,19 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Brings what happens to the listener, from a thread of its own: Ratis tells some of it while
- * holding the lock that its elections need.
- *
- * <p>What is applied waits in a bounded queue, and applying waits when it is full; the few other
- * events are taken in always, and each only once when it repeats.
- */
+/** Delivers store events to the listener on a dedicated thread, because Ratis raises some of them while holding the lock that its elections need. <p>Applied commands go through a bounded queue, and applying blocks when it is full. The few other events are always accepted, and repeats are suppressed. */
 final class Events implements AutoCloseable {
     static final int WAITING_MAX = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
 
-    /** Who leads, as last told. */
+    /** The leadership state that was last reported. */
     private record Lead(boolean ready, Optional<MemberId> leader, long term) {}
 
     private final StoreListener listener;
@@ -47,12 +41,12 @@ final class Events implements AutoCloseable {
             } catch (InterruptedException end) {
                 return;
             } catch (RuntimeException fault) {
-                LOG.error("a listener of the store failed", fault);
+                LOG.error("a store listener failed", fault);
             }
         }
     }
 
-    /** Waits while too much is waiting; called by the thread that applies. */
+    /** Queues an applied command, blocking while the queue is full. Called by the applying thread. */
     void applied(long term, long index, byte[] command, byte[] reply) {
         room.acquireUninterruptibly();
         queue.add(
@@ -82,7 +76,7 @@ final class Events implements AutoCloseable {
         }
     }
 
-    /** Says that nobody is known to lead, if this node was the leader. */
+    /** Reports that no leader is known, if this node was the leader. */
     synchronized void leadsNoMore(long term) {
         if (lead != null && lead.ready) {
             follows(Optional.empty(), Math.max(term, lead.term));
@@ -100,7 +94,7 @@ final class Events implements AutoCloseable {
         queue.add(to -> to.superseded(generation));
     }
 
-    /** Tells the end once, whichever end comes first. */
+    /** Reports the termination of the store, unless one has already been reported. */
     synchronized void removed() {
         if (ended.getCount() > 0) {
             ended.countDown();
@@ -108,7 +102,7 @@ final class Events implements AutoCloseable {
         }
     }
 
-    /** Tells the end once, whichever end comes first. */
+    /** Reports the termination of the store, unless one has already been reported. */
     synchronized void broken(String reason) {
         if (ended.getCount() > 0) {
             ended.countDown();
@@ -117,7 +111,7 @@ final class Events implements AutoCloseable {
         }
     }
 
-    /** Whether an end has been told, now or within this time. */
+    /** Waits up to the given time and returns whether a termination has been reported. */
     boolean awaitEnd(long millis) {
         try {
             return ended.await(millis, TimeUnit.MILLISECONDS);
@@ -127,14 +121,13 @@ final class Events implements AutoCloseable {
         }
     }
 
-    /**
-     * Tells nothing more. What is being told is waited for, unless this is called by the listener.
-     */
+    /** Stops delivering events. Waits for the current delivery, unless called by the listener. */
     @Override
     public void close() {
         closed = true;
         queue.add(to -> {}); // wakes the thread
-        room.release(WAITING_MAX); // whoever applies must not wait for a queue that nobody empties
+        // the applying thread must not block on a queue that is no longer drained
+        room.release(WAITING_MAX);
         if (Thread.currentThread() != thread) {
             try {
                 thread.join(1000);

@@ -17,19 +17,9 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ratis's gRPC transport, with entries and snapshots from a leader led through a {@link LogGate}.
- * Heartbeats and votes go past it.
- *
- * <p>When a partition heals, the entries that waited in TCP arrive together with the snapshot that
- * the leader has sent since. Ratis 3.3.0 installs it under the feet of the thread that writes them
- * (SegmentedRaftLogWorker.syncWithSnapshot), and the follower shuts down, or waits for ever for a
- * write that was dropped.
- *
- * <p>Public only because Ratis makes it by its name.
- */
+/** Ratis's gRPC transport, with entries and snapshots from the leader passed through a {@link LogGate}. Heartbeats and votes bypass the gate. <p>When a partition heals, entries that were buffered in TCP arrive together with a snapshot that the leader sent later. Ratis 3.3.0 installs the snapshot while another thread is writing the entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever for a write that was dropped. <p>Public only because Ratis instantiates it by name. */
 public final class GatedGrpc implements RpcType {
-    /** Frees gRPC's threads when the disk hangs; the leader sends again. */
+    /** Releases gRPC's threads if the disk hangs. The leader then retries. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Override
@@ -47,7 +37,7 @@ public final class GatedGrpc implements RpcType {
         };
     }
 
-    /** A dynamic proxy, for few of the interface's many methods are concerned. */
+    /** Wraps a server in a dynamic proxy, because only a few of the interface's many methods need the gate. */
     static RaftServer gated(RaftServer server, LogGate gate) {
         return (RaftServer)
                 Proxy.newProxyInstance(

@@ -7,11 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-/**
- * The name of a group of voters: 96 bits of the cluster's id and 32 bits of its generation, so that
- * members of one generation do not hear those of another, and yet can tell that they are of the
- * same cluster.
- */
+/** Raft group IDs, made of 96 bits derived from the cluster ID and a 32-bit generation. Members of different generations ignore each other but can still detect that they belong to the same cluster. */
 final class Groups {
     private static final long LOW_HALF = 0xffff_ffffL;
 
@@ -19,13 +15,13 @@ final class Groups {
 
     static UUID id(String clusterId, long generation) {
         if (generation < 1 || generation > LOW_HALF) {
-            throw new IllegalArgumentException("no generation: " + generation);
+            throw new IllegalArgumentException("invalid generation: " + generation);
         }
         ByteBuffer digest = ByteBuffer.wrap(sha256(clusterId));
         return new UUID(digest.getLong(), (digest.getLong() & ~LOW_HALF) | generation);
     }
 
-    /** The generation of a group of this cluster; empty for one of another cluster. */
+    /** Returns the generation of a group of this cluster, or empty if the group belongs to another cluster. */
     static OptionalLong generation(String clusterId, UUID group) {
         long generation = group.getLeastSignificantBits() & LOW_HALF;
         return generation >= 1 && id(clusterId, generation).equals(group)

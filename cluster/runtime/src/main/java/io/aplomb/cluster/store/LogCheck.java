@@ -10,21 +10,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Looks at the log before Ratis does. A write that was cut off by a crash is taken away, for it is
- * the last and was never acknowledged; any other damage stops the start. Ratis by itself knows only
- * all or nothing: it refuses a cut-off write as well, or forgives everything and drops good entries
- * behind a bad one.
- */
+/** Verifies the log before Ratis opens it. A final write torn by a crash is removed, because it was never acknowledged; any other damage prevents the start. Ratis alone cannot make this distinction: it either rejects a torn write too, or tolerates all damage and drops the good entries after a bad one. */
 final class LogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(LogCheck.class);
 
     private LogCheck() {}
 
-    /**
-     * @param folder with the log's files, not in use
-     * @throws StoreDamaged when more than the end of the last write is bad
-     */
+    /** Checks the log and removes a torn final write. @param folder the directory of the log files, which must not be in use @throws StoreDamaged if there is any other damage */
     static List<SegmentFile> checkAndMend(Path folder, StoreIdentity identity) throws IOException {
         List<SegmentFile> segments = SegmentFile.readAll(folder);
         for (int i = 0; i < segments.size(); i++) {
@@ -36,12 +28,12 @@ final class LogCheck {
                     && segment.entries().size()
                             != segment.lastIndex().getAsLong() - segment.firstIndex() + 1) {
                 throw new StoreDamaged(
-                        segment.file(), "it holds fewer entries than its name says", identity);
+                        segment.file(), "it contains fewer entries than its name indicates", identity);
             }
             if (!last
                     && segments.get(i + 1).firstIndex()
                             != segment.firstIndex() + segment.entries().size()) {
-                throw new StoreDamaged(segment.file(), "entries are missing behind it", identity);
+                throw new StoreDamaged(segment.file(), "entries are missing after it", identity);
             }
         }
         return segments;
@@ -53,17 +45,18 @@ final class LogCheck {
         if (!segment.open() || !last || !damage.torn()) {
             throw new StoreDamaged(
                     segment.file(),
-                    "the log is damaged at octet "
+                    "the log is damaged at byte "
                             + damage.offset()
-                            + ", which no crash while writing explains",
+                            + ", which a crash during a write cannot explain",
                     identity);
         }
         LOG.warn(
-                "{}: the last write before the stop was cut off at octet {}. It was not acknowledged and is taken away.",
+                "{}: the last write was torn at byte {}. It was never acknowledged"
+ + " and has been removed.",
                 segment.file(),
                 damage.offset());
         if (damage.offset() == 0) {
-            Files.delete(segment.file()); // not even its header was written
+            Files.delete(segment.file()); // not even the header was written
             return;
         }
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.WRITE)) {

@@ -8,29 +8,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Admits one write at a time to a follower's log, in the order of arrival. A write lasts until its
- * future is done, which for entries is when they are on the disk.
- *
- * <p>Thread-safe.
- */
+/** Serializes the writes to a follower's log in arrival order. A write lasts until its future completes, which for entries is when they are on disk. <p>Thread-safe. */
 final class LogGate {
     private final Semaphore turn = new Semaphore(1, true);
     private final Duration timeout;
 
-    /**
-     * @param timeout how long a write waits for those before it
-     */
+    /** Creates a gate. @param timeout how long a write waits for the earlier ones */
     LogGate(Duration timeout) {
         this.timeout = timeout;
     }
 
-    /**
-     * Begins a write when the one before has ended, well or badly. Blocks until then.
-     *
-     * @throws IOException when that takes longer than the timeout; the write was not begun
-     * @throws Exception what beginning the write throws
-     */
+    /** Blocks until the previous write has succeeded or failed, and then starts this one. @throws IOException if the timeout expires, in which case the write was not started @throws Exception any exception thrown while starting the write */
     <T> CompletableFuture<T> pass(Callable<CompletableFuture<T>> write) throws Exception {
         awaitTurn();
         try {

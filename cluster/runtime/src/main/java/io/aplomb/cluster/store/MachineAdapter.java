@@ -32,23 +32,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The machine as Ratis wants it. Applying, snapshots and restoring come from one thread of Ratis;
- * what happens comes from any, often with Ratis's lock held, and is only passed on.
- */
+/** Adapter from a {@link ReplicatedMachine} to the state machine interface of Ratis. One Ratis thread applies entries and takes and restores snapshots. Notifications may arrive on any thread, often with Ratis's lock held, and are only forwarded. */
 final class MachineAdapter extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(MachineAdapter.class);
 
-    /** What else there is to do when something happens. None may wait. */
+    /** Internal callbacks, none of which may block. */
     interface Watcher {
         void leaderChanged();
 
         void withoutLeader();
 
-        /** This node has applied something that was agreed on. */
+        /** Called after this node has applied a committed entry. */
         void applied();
 
-        /** Ratis has shut this node's part down. */
+        /** Called when Ratis has shut down this node's division. */
         void stopped();
     }
 
@@ -100,7 +97,7 @@ final class MachineAdapter extends BaseStateMachine {
         return true;
     }
 
-    /** A snapshot is coming in; {@link #reinitialize} follows. */
+    /** Called when a snapshot is about to be installed. {@link #reinitialize} follows. */
     @Override
     public void pause() {
         getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -153,18 +150,18 @@ final class MachineAdapter extends BaseStateMachine {
                             + index
                             + " could not be applied: "
                             + fault
-                            + ". This is a bug of the program; every node comes to it.");
+                            + ". This is a bug, and it will affect every node.");
             throw fault;
         }
     }
 
-    /** Nobody reads through Ratis but {@link CommitNews}, which wants no answer. */
+    /** Returns an empty reply. Only {@link CommitNews} reads through Ratis, and it ignores the result. */
     @Override
     public CompletableFuture<Message> query(Message request) {
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** Done when the machine holds all up to this index; on the thread that applies. */
+    /** Returns a future that completes, on the applying thread, once all entries up to the index are applied. */
     CompletableFuture<Void> applied(long index) {
         synchronized (waiting) {
             return getLastAppliedTermIndex().getIndex() >= index
@@ -193,8 +190,8 @@ final class MachineAdapter extends BaseStateMachine {
             FileInfo info = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
             snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));
         } catch (IOException | IllegalStateException unwritten) {
-            // The log still has it all. It grows until a snapshot succeeds.
-            LOG.warn("{}: no snapshot could be written: {}", file, unwritten.toString());
+            // The log still has all entries. It grows until a snapshot succeeds.
+            LOG.warn("{}: cannot write a snapshot: {}", file, unwritten.toString());
             throw new IOException(unwritten);
         }
         return last.getIndex();
@@ -232,7 +229,7 @@ final class MachineAdapter extends BaseStateMachine {
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
         if (leader.equals(self.getPeerId())) {
-            return; // told when it is ready
+            return; // reported when the leader is ready
         }
         events.follows(Optional.of(RatisNames.memberId(leader)), term());
         watcher.leaderChanged();
@@ -257,11 +254,11 @@ final class MachineAdapter extends BaseStateMachine {
         events.broken(
                 "the log could not be written: "
                         + cause
-                        + ". Make room on the disk, or replace it, and start this node again.");
+                        + ". Free some disk space or replace the disk, then start this node again.");
         watcher.stopped();
     }
 
-    /** Ratis shuts down a node that is told by the others that it is none of them. */
+    /** Ratis shuts down a node when the others report that it is not a member. */
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
         if (!wholeServer) {

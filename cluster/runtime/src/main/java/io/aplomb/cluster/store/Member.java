@@ -1,27 +1,19 @@
 package io.aplomb.cluster.store;
 
-/**
- * A node that keeps a copy of the state.
- *
- * @param host address or name under which the others reach its store
- * @param priority {@link #ORDINARY}, or {@link #WITNESS}
- */
+/** A node that keeps a replica of the state. Immutable. @param host the address or name at which other nodes reach its store @param priority {@link #ORDINARY} or {@link #WITNESS} */
 public record Member(MemberId id, String host, int port, int priority) {
-    /**
-     * Votes, and may lead. All such voters are equal: a leader is never replaced for another's
-     * rank.
-     */
+    /** Priority of a node that votes and may lead. All such nodes are equal, so a leader is never replaced because of priority. */
     public static final int ORDINARY = 1;
 
-    /** Votes, and leads only for the moment in which nobody else holds all that was agreed on. */
+    /** Priority of a node that votes, but leads only briefly when no other node has all committed entries. */
     public static final int WITNESS = 0;
 
     public Member {
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("no port: " + port);
+            throw new IllegalArgumentException("invalid port: " + port);
         }
         if (priority != ORDINARY && priority != WITNESS) {
-            throw new IllegalArgumentException("neither ordinary nor witness: " + priority);
+            throw new IllegalArgumentException("invalid priority: " + priority);
         }
     }
 

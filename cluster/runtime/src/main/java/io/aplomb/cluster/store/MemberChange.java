@@ -12,31 +12,15 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
-/**
- * Changes the members while the store goes on, step by step, each step safe by itself (joint
- * consensus; Ongaro and Ousterhout, section 6):
- *
- * <ol>
- *   <li>Who is new becomes a listener, and catches up without a vote.
- *   <li>The leader hands over if it is to go: removed, it would go on believing.
- *   <li>New voters take the places of old ones one by one, for a majority of strangers could not be
- *       told from a coup.
- *   <li>Who is left over goes.
- * </ol>
- *
- * Interrupted anywhere, the members are those of some step, and the same change can be asked for
- * again.
- *
- * <p>Blocks; one change at a time.
- */
+/** Changes the Raft membership while the store is running, in steps that are each safe (joint consensus; Ongaro and Ousterhout, section 6): <ol> <li>New members become listeners and catch up without a vote. <li>If the leader is to be removed, it transfers leadership first, because it would otherwise keep acting as the leader. <li>New voters replace old ones one at a time, so that new members never form a majority in a single step. <li>The remaining old members are removed. </ol> If the change is interrupted, the membership is that of a completed step, and the same change can be requested again. <p>Blocks. Only one change may run at a time. */
 final class MemberChange {
     private static final long DEADLINE_NS = 90_000_000_000L;
     private static final long PAUSE_MS = 50;
 
-    /** A listener that is behind by less is caught up: the rest comes with the next entries. */
+    /** A listener that lags by fewer entries counts as caught up. It receives the rest with the next entries. */
     private static final long CAUGHT_UP_LAG = 100;
 
-    /** As long as an election may take. */
+    /** Timeout of a leadership transfer, which allows for one election. */
     private static final long TRANSFER_MS = 3000;
 
     private final RatisServer server;
@@ -77,13 +61,14 @@ final class MemberChange {
         }
         if (target.voters().stream().allMatch(Member::isWitness)) {
             throw new StoreException.NotCommitted(
-                    "only witnesses would be left to vote, and nobody to lead");
+                    "only witnesses would be left as voters, and none of them can lead");
         }
         for (Member listener : target.listeners()) {
             if (now.votes(listener.id())) {
                 throw new StoreException.NotCommitted(
                         listener.name()
-                                + " votes and cannot become a listener; remove it and add it again under a new id");
+                                + " is a voter and cannot become a listener; remove it and add it again"
+ + " under a new id");
             }
         }
         for (Member member : target.all().toList()) {
@@ -93,12 +78,12 @@ final class MemberChange {
                             || !known.get().host().equals(member.host()))) {
                 throw new StoreException.NotCommitted(
                         member.name()
-                                + " has another address; remove it and add it again under a new id");
+                                + " has a different address; remove it and add it again under a new id");
             }
         }
     }
 
-    /** One new voter for one old, or one more where there is none to replace. */
+    /** Promotes the new voters one at a time, each replacing an old voter if there is one to replace. */
     private void promote(Members target) throws StoreException, InterruptedException {
         for (Member voter : target.voters()) {
             Members now = members();
@@ -125,7 +110,7 @@ final class MemberChange {
 
     private void handOverTo(Members target) throws StoreException, InterruptedException {
         until(
-                "hand over the lead",
+                "transfer leadership",
                 leader -> target.votes(RatisNames.memberId(leader)),
                 leader -> {
                     MemberId heir = heir(target);
@@ -135,24 +120,24 @@ final class MemberChange {
                 });
     }
 
-    /** A voter that stays, or, when all are replaced, one that comes: it is made one first. */
+    /** Returns a current voter that remains in the target membership and may lead. */
     private MemberId heir(Members target) throws IOException {
         Members now = members();
         return target.voters().stream()
                 .filter(member -> now.votes(member.id()) && !member.isWitness())
                 .findFirst()
                 .map(Member::id)
-                .orElseThrow(() -> new IOException("no voter stays to lead"));
+                .orElseThrow(() -> new IOException("no remaining voter can lead"));
     }
 
-    /** Hands over to a voter; returns when it leads. */
+    /** Transfers leadership to a voter and returns once it is the leader. */
     void transferTo(MemberId to) throws StoreException, InterruptedException {
         RaftPeerId heir = RatisNames.peerId(to);
         if (!members().votes(to) || members().find(to).filter(Member::isWitness).isPresent()) {
-            throw new StoreException.NotCommitted(to + " is no voter that may lead");
+            throw new StoreException.NotCommitted(to + " is not a voter that may lead");
         }
         until(
-                "hand over the lead to " + to,
+                "transfer leadership to " + to,
                 heir::equals,
                 leader -> {
                     RaftClientReply reply = server.transfer(leader, heir, TRANSFER_MS);
@@ -175,7 +160,7 @@ final class MemberChange {
     private void awaitCaughtUp(Member member) throws StoreException, InterruptedException {
         String id = member.id().toString();
         until(
-                member.name() + " to catch up",
+                "let " + member.name() + " catch up",
                 leader -> {
                     long agreed = division.getRaftLog().getLastCommittedIndex();
                     return division.getCommitInfos().stream()
@@ -186,15 +171,15 @@ final class MemberChange {
                 leader -> "");
     }
 
-    /** A request to the leader; empty, or why it was not granted. */
+    /** A request to the leader. Returns an empty string, or the reason why it failed. */
     private interface Request {
         String send(RaftPeerId leader) throws IOException;
     }
 
-    /** Asks whoever leads until it is so. */
+    /** Repeats a request to the current leader until the condition holds or the deadline passes. */
     private void until(String what, Predicate<RaftPeerId> done, Request request)
             throws StoreException, InterruptedException {
-        String last = "nobody led";
+        String last = "there was no leader";
         while (System.nanoTime() < deadlineNs && !closed.getAsBoolean()) {
             RaftPeerId leader = division.getInfo().getLeaderId();
             if (leader != null) {

@@ -2,24 +2,18 @@ package io.aplomb.cluster.store;
 
 import java.util.regex.Pattern;
 
-/**
- * Who a member is. The name is the node's and comes back with a new machine; the id belongs to the
- * data on one disk: a node whose data has gone needs a new one, or it could vote twice.
- *
- * @param name letters, digits, dots, dashes, underscores
- * @param id the same letters; chosen by the caller, never used again
- */
+/** Identity of a store member. The name is the node's and may be reused by a new machine. The ID belongs to the data on one disk: a node that has lost its data needs a new ID, or it could vote twice. @param name letters, digits, dots, hyphens and underscores @param id the same characters; chosen by the caller and never reused */
 public record MemberId(String name, String id) implements Comparable<MemberId> {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]{1,120}");
 
     public MemberId {
         if (!WORD.matcher(name).matches() || !WORD.matcher(id).matches()) {
             throw new IllegalArgumentException(
-                    "neither name nor id of a member: " + name + ", " + id);
+                    "invalid member name or id: " + name + ", " + id);
         }
     }
 
-    /** Reads what {@link #toString} writes. */
+    /** Parses the format of {@link #toString}. */
     static MemberId parse(String text) {
         int at = text.lastIndexOf('@');
         if (at < 0) {

@@ -7,10 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Who keeps the state. Voters decide by majority; up to {@value #VOTERS_MAX} of them, beyond which
- * each further one only makes a change slower. Listeners are told all, and can be made voters.
- */
+/** Immutable membership of the store. Voters decide by majority. There are at most {@value #VOTERS_MAX}, because more would only slow down commits. Listeners receive all entries and can be promoted to voters. */
 public record Members(List<Member> voters, List<Member> listeners) {
     public static final int VOTERS_MAX = 7;
 
@@ -23,7 +20,7 @@ public record Members(List<Member> voters, List<Member> listeners) {
                         member -> {
                             if (!names.add(member.name())) {
                                 throw new IllegalArgumentException(
-                                        member.name() + " is a member twice");
+                                        member.name() + " is listed twice");
                             }
                         });
         if (voters.size() > VOTERS_MAX) {
@@ -35,7 +32,7 @@ public record Members(List<Member> voters, List<Member> listeners) {
         return members.stream().sorted(Comparator.comparing(Member::id)).toList();
     }
 
-    /** The member of this id, voter or listener. */
+    /** Returns the voter or listener with the given ID. */
     public Optional<Member> find(MemberId id) {
         return all().filter(member -> member.id().equals(id)).findFirst();
     }

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The side of one's own certificate: the one there is at the moment of the handshake. */
+/** Key manager that presents this node's current certificate at each handshake. */
 final class NodeKey extends X509ExtendedKeyManager {
     private static final String ALIAS = "node";
 

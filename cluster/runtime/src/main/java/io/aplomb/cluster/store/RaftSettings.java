@@ -15,15 +15,12 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/**
- * Ratis's settings. Its defaults are for large logs in large heaps; these are for a small one that
- * must be quick.
- */
+/** Ratis configuration. Its defaults suit large logs in large heaps; these values suit a small log with low latency. */
 final class RaftSettings {
-    /** The largest command, deflated and with its envelope. */
+    /** Maximum size of a compressed command, including its envelope. */
     static final int ENTRY_BYTES_MAX = 1 << 20;
 
-    /** How long an administrative request may take, catching up of new members included. */
+    /** Timeout of an administrative request, including the time for new members to catch up. */
     static final TimeDuration ADMIN_TIMEOUT = TimeDuration.valueOf(20, TimeUnit.SECONDS);
 
     private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf(ENTRY_BYTES_MAX);
@@ -45,7 +42,7 @@ final class RaftSettings {
         GrpcConfigKeys.Server.setHost(to, bind.getHostString());
         GrpcConfigKeys.Server.setPort(to, bind.getPort());
         GrpcConfigKeys.setUseEpoll(to, false); // its native library is not in the jar
-        // No event loops of its own (they take two seconds each to end): gRPC's, shared by the
+        // Dedicated event loops take two seconds each to shut down, so use gRPC's, which are shared by the
         // process.
         GrpcConfigKeys.Server.setBossGroupSize(to, 0);
         GrpcConfigKeys.Server.setWorkerGroupSize(to, 0);
@@ -67,18 +64,18 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setRequestTimeout(to, millis(1000));
         RaftServerConfigKeys.Rpc.setSlownessTimeout(to, millis(500));
         RaftServerConfigKeys.LeaderElection.setPreVote(to, true);
-        // The default is ten seconds, in which a leader that was cut off for a moment stands for
-        // nothing.
+        // The default of ten seconds would keep a briefly partitioned leader out of elections for
+        // too long.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(to, millis(500));
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(to, millis(2000));
-        // Less than ten seconds and a node that joins while its machine is busy is given up.
+        // With less than ten seconds, adding a node fails if its machine is busy.
         RaftServerConfigKeys.setStagingTimeout(to, millis(10_000));
-        // Stopped for a minute (a virtual machine is moved, SIGSTOP) and going on: step down, do
-        // not shut down.
+        // After a long pause (VM migration, SIGSTOP), step down instead of shutting down.
         RaftServerConfigKeys.setCloseThreshold(to, TimeDuration.valueOf(3650, TimeUnit.DAYS));
-        // For CommitNews; that it is no way to read is told at Barriers.
+        // Needed by CommitIndexPropagator. ReadBarriers explains why it is not used for reads.
         RaftServerConfigKeys.Read.setOption(to, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-        RaftServerConfigKeys.RetryCache.setExpiryTime(to, millis(5000)); // Sessions does its work
+        // ClientSessions handles duplicates
+        RaftServerConfigKeys.RetryCache.setExpiryTime(to, millis(5000));
     }
 
     private static void log(RaftProperties to) {
@@ -87,18 +84,18 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 to, SizeInBytes.valueOf(ENTRY_BYTES_MAX + 4096));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(to, ENTRY_MAX);
-        // The default comes to five seconds, for which a node that is back is left alone.
+        // The default backs off to five seconds, which would delay a returning node.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(to, "10ms,10, 200ms,1000");
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.Log.setQueueByteLimit(to, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(to, 2);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(to, false);
-        // GatedGrpc keeps appends in order. In the chain that Ratis has for it, one failure fails
-        // all that follow, until a restart.
+        // GatedGrpc keeps appends in order. In Ratis's own future chain, one failure fails all
+        // later appends until a restart.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(to, true);
         RaftServerConfigKeys.Log.setPurgeGap(to, 128);
-        // LogCheck has mended what may be mended: what Ratis still finds must stop it.
+        // LogCheck has repaired what is safe to repair. Any remaining damage must stop Ratis.
         RaftServerConfigKeys.Log.setCorruptionPolicy(
                 to, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Write.setByteLimit(to, SizeInBytes.valueOf("8MB"));
@@ -109,7 +106,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(to, 1000);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(to, 2);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(
-                to, false); // a stop is quick; the log has it all
+                to, false); // keeps shutdown fast; the log has all entries
     }
 
     static Parameters parameters(StoreSettings settings) {

@@ -14,7 +14,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.util.ProtoUtils;
 
-/** Members in Ratis's words, and back. */
+/** Converts between the store's member types and those of Ratis. */
 final class RatisNames {
     private RatisNames() {}
 
@@ -52,7 +52,7 @@ final class RatisNames {
         return peers;
     }
 
-    /** The peer as this node reaches it. */
+    /** Returns the peer with the address at which this node reaches it. */
     static RaftPeer routed(RaftPeer peer, Map<MemberId, InetSocketAddress> routes) {
         InetSocketAddress route = routes.get(memberId(peer.getId()));
         return route == null
@@ -62,7 +62,7 @@ final class RatisNames {
                         .build();
     }
 
-    /** Peers of which only the address matters. */
+    /** Returns peers that carry only a routed address. */
     static List<RaftPeer> routes(Map<MemberId, InetSocketAddress> routes) {
         return routes.entrySet().stream()
                 .map(
@@ -77,7 +77,7 @@ final class RatisNames {
                 .toList();
     }
 
-    /** The entry of the log that makes these the members. */
+    /** Returns the configuration log entry for a membership. */
     static LogEntryProto entry(long term, long index, Members members) {
         return LogEntryProto.newBuilder()
                 .setTerm(term)

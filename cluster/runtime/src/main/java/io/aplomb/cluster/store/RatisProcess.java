@@ -4,18 +4,18 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.util.ExitUtils;
 
-/** Keeps Ratis from doing to the whole process what it does to a server of its own. */
+/** Disables the process-wide side effects that Ratis has when it assumes a dedicated server process. */
 final class RatisProcess {
-    /** gRPC logs there, past SLF4J; held, or its level would be collected with it. */
+    /** gRPC logs here, bypassing SLF4J. The reference keeps the logger, and thus its level, from being garbage collected. */
     private static final Logger GRPC = Logger.getLogger("org.apache.ratis.thirdparty");
 
     private RatisProcess() {}
 
-    /** Before Ratis is used. Any number of times. */
+    /** Applies the settings. Call this before using Ratis. Idempotent. */
     static synchronized void tame() {
-        // The class takes the handler of uncaught exceptions, and ends the process in it.
+        // ExitUtils installs an uncaught exception handler that exits the process.
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
-        ExitUtils.disableSystemExit(); // a port that is in use would end the process, too
+        ExitUtils.disableSystemExit(); // a port that is in use would also exit the process
         Thread.setDefaultUncaughtExceptionHandler(handler);
         GRPC.setLevel(Level.SEVERE);
     }

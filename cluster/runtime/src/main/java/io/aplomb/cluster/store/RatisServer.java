@@ -35,14 +35,9 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 
-/**
- * A running Ratis server of one group, and the client that forwards to the servers of the other
- * nodes.
- *
- * <p>Thread-safe.
- */
+/** The Ratis server of one Raft group, together with the client that forwards requests to other nodes. <p>Thread-safe. */
 final class RatisServer implements Closeable {
-    /** Two requests that failed together must not close the fresh connection in turn. */
+    /** Minimum time between reconnects, so that a second request that failed at the same time does not close the new connection. */
     private static final long RECONNECT_PAUSE_NS = 100_000_000;
 
     private final RaftServer server;
@@ -69,7 +64,7 @@ final class RatisServer implements Closeable {
         this.division = server.getDivision(group);
     }
 
-    /** On a directory that has been made; nothing runs yet. */
+    /** Builds a server on an initialized directory without starting it. */
     static RatisServer build(
             StoreSettings settings,
             StoreDirectory directory,
@@ -81,8 +76,8 @@ final class RatisServer implements Closeable {
         RaftProperties properties =
                 RaftSettings.properties(directory.raft(), settings.bind(), settings.timings());
         Parameters parameters = RaftSettings.parameters(settings);
-        // Of these Ratis takes only the addresses, for the members are on the disk; the first
-        // address of a peer stays.
+        // Ratis uses only the addresses of these peers, because the membership is on disk. It
+        // keeps the first address that it sees for a peer.
         List<RaftPeer> first = new ArrayList<>(RatisNames.voters(marker.first()));
         first.addAll(RatisNames.listeners(marker.first()));
         RaftGroupId group = RatisNames.groupId(identity);
@@ -101,7 +96,7 @@ final class RatisServer implements Closeable {
         return new RatisServer(server, group, others, settings.routes());
     }
 
-    /** Takes part. When it throws, nothing of it is left running. */
+    /** Starts the server. If this fails, nothing is left running. */
     void start() throws IOException {
         try {
             server.start();
@@ -111,7 +106,7 @@ final class RatisServer implements Closeable {
         }
     }
 
-    /** Ratis wraps what a person needs to know in what it was doing. */
+    /** Extracts the root cause, which Ratis wraps in exceptions that are of no use to the operator. */
     private static IOException told(Throwable failed) {
         Throwable at = failed;
         while (at.getCause() != null && !(at instanceof StoreDamaged)) {
@@ -120,7 +115,7 @@ final class RatisServer implements Closeable {
         return at instanceof StoreDamaged damaged
                 ? damaged
                 : new IOException(
-                        "the store of this node does not start: " + at.getMessage(), failed);
+                        "cannot start the store of this node: " + at.getMessage(), failed);
     }
 
     int port() {
@@ -136,7 +131,7 @@ final class RatisServer implements Closeable {
         return division;
     }
 
-    /** Sends a command to a member; the future fails as the way to it, or its leadership, fails. */
+    /** Sends a command to a member. The future fails if the connection fails or the member loses its leadership. */
     CompletableFuture<RaftClientReply> write(RaftPeerId to, byte[] envelope) {
         return send(request(to, ByteString.copyFrom(envelope)));
     }
@@ -171,7 +166,7 @@ final class RatisServer implements Closeable {
         }
     }
 
-    /** A linearizable read of nothing from this node itself. */
+    /** Starts an empty linearizable read on this node. */
     CompletableFuture<RaftClientReply> read() {
         return send(
                 RaftClientRequest.newBuilder()
@@ -187,7 +182,7 @@ final class RatisServer implements Closeable {
         return division.getInfo().isLeader();
     }
 
-    /** Begins a new connection to a member, after the present one has failed. May take seconds. */
+    /** Replaces a failed connection to a member. May block for seconds. */
     void reconnect(RaftPeerId to, Throwable failure) {
         long now = System.nanoTime();
         Long last = reconnectedNs.get(to);
@@ -197,7 +192,7 @@ final class RatisServer implements Closeable {
         }
     }
 
-    /** Asks the leader for other members. Blocks. */
+    /** Requests a membership change from the leader. Blocks. */
     RaftClientReply setMembers(RaftPeerId leader, Members now, Members next) throws IOException {
         SetConfigurationRequest.Arguments arguments =
                 SetConfigurationRequest.Arguments.newBuilder()
@@ -217,7 +212,7 @@ final class RatisServer implements Closeable {
         return others.sendRequest(request);
     }
 
-    /** Asks the leader to hand over. Blocks for as long as that may take. */
+    /** Requests a leadership transfer from the leader. Blocks until it completes or times out. */
     RaftClientReply transfer(RaftPeerId leader, RaftPeerId to, long timeoutMs) throws IOException {
         TransferLeadershipRequest request =
                 new TransferLeadershipRequest(
@@ -229,7 +224,7 @@ final class RatisServer implements Closeable {
         return others.sendRequest(request);
     }
 
-    /** The groups that another member serves. Blocks. */
+    /** Returns the groups that another member serves. Blocks. */
     List<RaftGroupId> groupsOf(RaftPeerId peer) throws IOException {
         know(peer);
         GroupListRequest request =
@@ -239,14 +234,7 @@ final class RatisServer implements Closeable {
                 : List.of();
     }
 
-    /**
-     * Has this node ask for votes at once, without asking first whether it would get them. It is
-     * the request by which a leader hands over (Ongaro, "Consensus: Bridging Theory and Practice",
-     * 3.10), made by this node itself.
-     *
-     * @return whether it does; not when it leads, is a listener, or has no entry of the present
-     *     term
-     */
+    /** Starts an election immediately, skipping the pre-vote. The node sends itself the request that a leader uses to transfer leadership (Ongaro, "Consensus: Bridging Theory and Practice", 3.10). @return whether an election was started; false if this node is the leader or a listener, or has no entry of the current term */
     boolean startElection() throws IOException {
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         if (last == null) {
@@ -271,10 +259,7 @@ final class RatisServer implements Closeable {
                 .getSuccess();
     }
 
-    /**
-     * Ends it; what is committed is on the disk. Blocks, a second caller too, which Ratis would let
-     * go on while files are written.
-     */
+    /** Stops the server, with all committed entries on disk. Synchronized because Ratis would let a second caller return while files are still being written. */
     @Override
     public synchronized void close() throws IOException {
         try {

@@ -13,7 +13,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the next generation of a cluster from what one node holds. */
+/** Builds the next generation of a cluster from the data of one node. */
 final class Rebuild {
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
@@ -58,17 +58,14 @@ final class Rebuild {
                 new Marker(next, new Members(List.of(settings.self()), List.of())),
                 Optional.of(new Seed(term, Math.max(0, index), seed)));
         LOG.warn(
-                "{}: generation {} begins with this node alone, at index {}",
+                "{}: generation {} starts with this node alone, at index {}",
                 identity.self(),
                 next.generation(),
                 index);
         return next;
     }
 
-    /**
-     * The seconds since 1970: when two nodes began one each, that which began later is the younger
-     * one, and the other gives way.
-     */
+    /** Returns the next generation number, which is the time in seconds since the epoch. If two nodes each start a generation, the later one has the higher number and wins. */
     private static long next(long generation) {
         return Math.max(generation + 1, System.currentTimeMillis() / 1000);
     }

@@ -16,18 +16,7 @@ import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/**
- * One file of the log, read whole (at most a segment and one entry).
- *
- * <p>The form is Ratis's: {@code RaftLog1}, then entries, each its length as a varint, that many
- * octets, and the CRC-32C of both in four octets, big end first; after the last entry nothing, or
- * zeros up to the size that was set aside.
- *
- * @param open still written to when the node stopped
- * @param firstIndex of the entry that the name promises
- * @param lastIndex the same; empty for an open one
- * @param damage empty when the file can be read to its end
- */
+/** One log segment file, read completely into memory (at most the segment size plus one entry). <p>The format is that of Ratis: the header {@code RaftLog1}, followed by entries. Each consists of a varint length, the body and a four-byte big-endian CRC-32C of both. After the last entry, the file ends or is padded with zeros to its preallocated size. @param open whether the segment was still being written when the node stopped @param firstIndex the first index according to the file name @param lastIndex the last index according to the file name, or empty for an open segment @param damage empty if the file is readable to its end */
 record SegmentFile(
         Path file,
         boolean open,
@@ -41,20 +30,13 @@ record SegmentFile(
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final int CRC_LENGTH = 4;
 
-    /** What each entry begins with: the tag of its term (LogEntryProto in Ratis's Raft.proto). */
+    /** First byte of every entry body: the protobuf tag of its term (LogEntryProto in Ratis's Raft.proto). */
     private static final byte FIRST_TAG = 1 << 3;
 
-    /**
-     * Where reading stopped.
-     *
-     * @param offset of the first octet that belongs to no good entry
-     * @param torn as a write leaves it that did not come to its end: the entry stops short, nothing
-     *     is behind it. Such an entry was never acknowledged by this node, for that waits until it
-     *     is on the disk.
-     */
+    /** The position at which reading failed. @param offset the offset of the first byte that is not part of a valid entry @param torn whether this looks like an incomplete write: the entry is truncated and nothing follows it. This node never acknowledged such an entry, because it acknowledges only what is on disk. */
     record Damage(long offset, boolean torn) {}
 
-    /** The files of a log, in order; others in the folder are passed over. */
+    /** Reads the segments of a log in index order, ignoring other files in the directory. */
     static List<SegmentFile> readAll(Path folder) throws IOException {
         List<SegmentFile> segments = new ArrayList<>();
         try (var files = Files.newDirectoryStream(folder, "log_*")) {
@@ -130,10 +112,7 @@ record SegmentFile(
         }
     }
 
-    /**
-     * Where the body of the entry begins and would end; the end is beyond everything for a length
-     * that is none.
-     */
+    /** Start and declared end of an entry's body. For an invalid length, the end lies beyond any file. */
     private record Extent(int body, long bodyEnd) {}
 
     private static Extent extent(byte[] octets, int at) {
@@ -147,11 +126,7 @@ record SegmentFile(
         return new Extent(octets.length, Integer.MAX_VALUE * 2L);
     }
 
-    /**
-     * A write that was cut off has put down a beginning, and behind the cut is nothing: the end of
-     * the file, or the zeros that were there before. An entry that is there to its last octet and
-     * does not fit its checksum was changed later, after it may have been acknowledged.
-     */
+    /** Returns whether an entry is a torn write: a prefix followed by the end of the file or by preallocated zeros. A complete entry with a wrong checksum was corrupted later, possibly after it was acknowledged. */
     private static boolean isTorn(byte[] octets, int at) {
         Extent extent = extent(octets, at);
         int end = octets.length;
@@ -165,13 +140,13 @@ record SegmentFile(
         if (written >= CRC_LENGTH) {
             return false;
         }
-        // Cut within the checksum: what is there of it must be right.
+        // Torn within the checksum: the bytes that are present must be correct.
         int bodyEnd = (int) extent.bodyEnd();
         byte[] right = ByteBuffer.allocate(CRC_LENGTH).putInt(crc(octets, at, bodyEnd)).array();
         return Arrays.equals(right, 0, (int) written, octets, bodyEnd, end);
     }
 
-    /** Whether a good entry stands anywhere behind, which a damaged length would hide. */
+    /** Returns whether a valid entry follows anywhere, which a corrupted length field would hide. */
     private static boolean hasEntryBehind(byte[] octets, int at) {
         for (int from = at + 1; from < octets.length; from++) {
             int body = extent(octets, from).body();

@@ -6,15 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Who has had which command applied; part of the replicated state, so that it goes with the
- * snapshots and a new leader knows it too. All of it depends on the commands alone. A session is
- * named by the index of the entry that asked for it.
- *
- * <p>Not thread-safe: belongs to the machine.
- */
+/** Client sessions, which record the applied commands in order to detect duplicates. They are part of the replicated state, so they are included in snapshots and known to a new leader, and they depend only on the log. A session's ID is the index of the entry that opened it. <p>Not thread-safe: confined to the state machine's thread. */
 final class Sessions {
-    /** Each start of a node takes one; the one unused for longest goes first. */
+    /** Maximum number of sessions. Every start of a node opens one. */
     static final int SESSIONS_MAX = 256;
 
     private static final class Session {
@@ -24,7 +18,7 @@ final class Sessions {
 
     private final LinkedHashMap<Long, Session> byUse = new LinkedHashMap<>(64, 0.75f, true);
 
-    /** Opens a session; the one unused for longest makes room. */
+    /** Opens a session, evicting the least recently used one if necessary. */
     void open(long index) {
         byUse.put(index, new Session());
         if (byUse.size() > SESSIONS_MAX) {
@@ -32,7 +26,7 @@ final class Sessions {
         }
     }
 
-    /** What to answer without applying the command; empty when it is to be applied. */
+    /** Returns the result for a command that must not be applied, or empty if it must be. */
     Optional<Answer> known(Envelope envelope) {
         Session session = byUse.get(envelope.session());
         if (session == null) {
@@ -47,11 +41,11 @@ final class Sessions {
                 : Optional.empty();
     }
 
-    /** Notes that the command was applied, and forgets what its submitter has settled. */
+    /** Records the reply of an applied command and discards the replies that the submitter has settled. */
     void applied(Envelope envelope, byte[] reply) {
         Session session = byUse.get(envelope.session());
         if (session == null) {
-            throw new IllegalStateException("applied for no session: " + envelope.session());
+            throw new IllegalStateException("unknown session: " + envelope.session());
         }
         session.settled = Math.max(session.settled, envelope.settled());
         session.replies.put(envelope.sequence(), reply);

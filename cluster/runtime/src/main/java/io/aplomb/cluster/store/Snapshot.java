@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** The file of a snapshot: the sessions and the machine, deflated, with a checksum over all. */
+/** Content of a snapshot file: the client sessions and the state machine, compressed and protected by a checksum. */
 record Snapshot(byte[] sessions, byte[] machine) {
     private static final int MAGIC = 0x41504c31; // APL1
     private static final int CRC_AT = Integer.BYTES;
@@ -28,9 +28,7 @@ record Snapshot(byte[] sessions, byte[] machine) {
         return out;
     }
 
-    /**
-     * @throws IOException when the octets are not what was written
-     */
+    /** Decodes a snapshot. @throws IOException if the data is damaged */
     static Snapshot decode(byte[] octets) throws IOException {
         try {
             ByteBuffer in = ByteBuffer.wrap(octets);
@@ -52,7 +50,7 @@ record Snapshot(byte[] sessions, byte[] machine) {
         }
     }
 
-    /** Of all behind the checksum. */
+    /** Returns the CRC of everything after the checksum field. */
     private static int crc(byte[] octets) {
         CRC32C checksum = new CRC32C();
         checksum.update(octets, CRC_AT + Integer.BYTES, octets.length - CRC_AT - Integer.BYTES);

@@ -29,24 +29,14 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This node's part in the replicated store.
- *
- * <p>A directory is begun once, by {@link #found} on the first voters of a cluster or {@link #join}
- * on a node that is then added by {@link #setMembers}, and from then on opened by {@link #open}. It
- * belongs to one node's id: when its data is gone or damaged, the node begins anew under another
- * id.
- *
- * <p>Thread-safe; no method waits unless it says so. Futures are completed on virtual threads, so
- * what hangs on them may block, and fail only with a {@link StoreException}.
- */
+/** This node's replica of the replicated store. <p>A directory is initialized once: with {@link #found} on the initial voters of a cluster, or with {@link #join} on a node that is then added through {@link #setMembers}. Later starts use {@link #open}. The directory belongs to one member ID. If its data is lost or damaged, the node must start over with a new ID. <p>Thread-safe. Methods do not block unless they say so. Futures complete on virtual threads, so callbacks may block, and they fail only with a {@link StoreException}. */
 public final class Store implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
 
-    /** Between two looks for a younger generation. */
+    /** Interval between checks for a newer generation. */
     private static final long LOOK_PAUSE_NS = 2_000_000_000L;
 
-    /** How long after an end its reason may come: Ratis first ends its threads. */
+    /** How long to wait for the reason after Ratis has stopped. It shuts down its threads before reporting one. */
     private static final long END_PAUSE_MS = 5000;
 
     private final StoreSettings settings;
@@ -101,16 +91,12 @@ public final class Store implements AutoCloseable {
         return timer;
     }
 
-    /** Whose data a directory holds; empty when nothing was begun there. */
+    /** Returns the identity of the data in a directory, or empty if it is not initialized. */
     public static Optional<StoreIdentity> identity(Path directory) throws IOException {
         return new StoreDirectory(directory).marker().map(Marker::identity);
     }
 
-    /**
-     * Begins a new cluster on this node. All its first voters do so with the same members.
-     *
-     * @throws IOException when the directory is not empty, or the port is in use
-     */
+    /** Bootstraps a new cluster on this node. All initial voters must call this with the same members. @throws IOException if the directory is already initialized or the port is in use */
     public static Store found(
             StoreSettings settings,
             Members members,
@@ -119,26 +105,21 @@ public final class Store implements AutoCloseable {
             throws IOException {
         if (!members.votes(settings.self().id())) {
             throw new IllegalArgumentException(
-                    settings.self().id() + " is not among the first voters");
+                    settings.self().id() + " is not among the initial voters");
         }
         begin(settings, new Marker(identity(settings, 1), members));
         return open(settings, machine, listener);
     }
 
-    /**
-     * Begins on a node that is to be added to a cluster. It takes part when it has been named in
-     * {@link #setMembers} on a member.
-     *
-     * @param generation of the cluster now, from {@link #identity()} of a member
-     * @throws IOException when the directory is not empty, or the port is in use
-     */
+    /** Initializes a node that is to be added to an existing cluster. It participates once a member has listed it in {@link #setMembers}. @param generation the cluster's current generation, from a member's {@link #identity()} @throws IOException if the directory is already initialized or the port is in use */
     public static Store join(
             StoreSettings settings,
             long generation,
             ReplicatedMachine machine,
             StoreListener listener)
             throws IOException {
-        // As a listener of a group of none it waits to be called, and asks for no votes.
+        // As a listener in a group without voters, it waits to be contacted and starts no
+        // elections.
         begin(
                 settings,
                 new Marker(
@@ -153,7 +134,7 @@ public final class Store implements AutoCloseable {
 
     private static void begin(StoreSettings settings, Marker marker) throws IOException {
         StoreDirectory directory = new StoreDirectory(settings.directory());
-        // passwords of fence devices and databases will be in it
+        // The store will contain the passwords of fence devices and databases.
         Files.createDirectories(
                 settings.directory(),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -161,20 +142,12 @@ public final class Store implements AutoCloseable {
         if (found.isPresent()) {
             throw new IOException(
                     settings.directory()
-                            + " holds the data of "
-                            + found.get().identity().self()
-                            + " already");
+                            + " already holds the data of " + found.get().identity().self());
         }
         directory.make(marker, Optional.empty());
     }
 
-    /**
-     * Goes on where this node stopped, however it stopped.
-     *
-     * @throws StoreDamaged when more is bad than the end of the last write
-     * @throws IOException when the directory is not one that was begun, is in use, or belongs to
-     *     another node
-     */
+    /** Opens an initialized store after a clean shutdown or a crash. @throws StoreDamaged if there is damage other than a torn final write @throws IOException if the directory is not initialized, is in use or belongs to another node */
     public static Store open(
             StoreSettings settings, ReplicatedMachine machine, StoreListener listener)
             throws IOException {
@@ -194,7 +167,7 @@ public final class Store implements AutoCloseable {
                                 () ->
                                         new IOException(
                                                 settings.directory()
-                                                        + " holds no data of a cluster"));
+                                                        + " holds no cluster data"));
         StoreIdentity found = marker.identity();
         if (!found.clusterId().equals(settings.clusterId())
                 || !found.self().equals(settings.self().id())) {
@@ -211,33 +184,14 @@ public final class Store implements AutoCloseable {
         return marker;
     }
 
-    /**
-     * Begins a new generation with this node as its only voter, when a majority of the present one
-     * is gone for good: its machines are lost, or fencing has made sure that they do nothing any
-     * more. The store must be closed here, and is opened afterwards as ever; the others are then
-     * added again, empty, under new ids.
-     *
-     * <p>Everything in this node's log is kept, also what it does not know to have been agreed on:
-     * an acknowledged change may be among it. Terms and indices go on from where they were, so that
-     * what carries them stays ordered.
-     *
-     * <p>Nothing makes sure here that the majority is gone. If it is not, there are two clusters.
-     *
-     * @param machine its state is replaced
-     * @throws StoreDamaged when this node's data cannot be trusted
-     */
+    /** Starts a new generation with this node as the only voter, after the permanent loss of a majority: its machines are destroyed or have been fenced. The store must be closed, and is opened normally afterwards. The other nodes are then added again, empty and with new IDs. <p>The whole log of this node is kept, including entries not known to be committed, because they may contain an acknowledged change. Terms and indices continue from their current values, so that everything that carries them stays ordered. <p>This method does not verify that the majority is gone. If it is not, the result is two clusters. @param machine the state machine, whose state is replaced @throws StoreDamaged if this node's data is damaged */
     public static StoreIdentity rebuild(StoreSettings settings, ReplicatedMachine machine)
             throws IOException {
         return Rebuild.nextGeneration(
                 settings, present(settings, new StoreDirectory(settings.directory())), machine);
     }
 
-    /**
-     * Deletes what this node holds, so that it can {@link #join} again under a new id. The store
-     * must be closed.
-     *
-     * @throws IOException also when it is open
-     */
+    /** Deletes this node's data, so that it can {@link #join} again with a new ID. The store must be closed. @throws IOException if the data cannot be deleted */
     public static void wipe(Path directory) throws IOException {
         new StoreDirectory(directory).clear();
     }
@@ -246,43 +200,27 @@ public final class Store implements AutoCloseable {
         return identity;
     }
 
-    /** {@link #submit(byte[], Duration)} within {@link StoreTimings#deadline}. */
+    /** Calls {@link #submit(byte[], Duration)} with {@link StoreTimings#deadline}. */
     public CompletableFuture<byte[]> submit(byte[] command) {
         return submit(command, settings.timings().deadline());
     }
 
-    /**
-     * Has a command agreed on and applied, from any node; it is forwarded to the leader, again if
-     * need be, and applied once. The reply is that of the leader's machine; this node's own may not
-     * have applied it yet ({@link #barrier} sees to that).
-     *
-     * @param command at most 1 MB, deflated
-     */
+    /** Commits and applies a command. It is forwarded to the leader, retried if necessary and applied at most once. The reply comes from the leader's state machine; the local one may not have applied the command yet (use {@link #barrier} for that). @param command the command, at most 1 MB after compression */
     public CompletableFuture<byte[]> submit(byte[] command, Duration within) {
         return submissions.submit(command, within);
     }
 
-    /**
-     * Done when this node's machine has applied all that was acknowledged to anyone before this
-     * call: what is then read from it is linearizable. Fails with {@link StoreException.NoLeader}
-     * when that cannot be made sure in time, which is up to three times {@link
-     * StoreTimings#deadline}. It costs an entry of the log.
-     */
+    /** Returns a future that completes when the local state machine has applied everything acknowledged to any client before this call. Subsequent reads are linearizable. It fails with {@link StoreException.NoLeader} after up to three times {@link StoreTimings#deadline}. Each barrier costs one log entry. */
     public CompletableFuture<Void> barrier() {
         return barriers.barrier();
     }
 
-    /**
-     * Makes these the members while the store goes on: new ones are called in, catch up and get
-     * their vote; the leader hands over first if it is to go. May be called on any member, and
-     * again after a failure. Takes as long as the new ones need to catch up, at most 90 s. Only one
-     * change at a time in a cluster; others fail.
-     */
+    /** Changes the membership while the store is running. New members are added, catch up and then become voters. A leader that is to be removed first transfers leadership. May be called on any member, and repeated after a failure. Takes as long as the new members need to catch up, at most 90 s. Only one change may run in a cluster at a time; others fail. */
     public CompletableFuture<Void> setMembers(Members target) {
         return change(change -> change.become(target));
     }
 
-    /** Has another voter lead; done when it does. A witness is refused. */
+    /** Transfers leadership to another voter, which must not be a witness. The future completes once it is the leader. */
     public CompletableFuture<Void> transferLeadership(MemberId to) {
         return change(change -> change.transferTo(to));
     }
@@ -313,33 +251,21 @@ public final class Store implements AutoCloseable {
         return done;
     }
 
-    /**
-     * Has this node ask for votes at once. The state stays safe whoever calls this whenever: a
-     * leader that lives is replaced, needlessly.
-     *
-     * @return whether it does; not when it leads already or has no vote
-     */
+    /** Starts an election immediately. This is always safe, although it may needlessly replace a live leader. @return whether an election was started; false if this node is already the leader or has no vote */
     public CompletableFuture<Boolean> startElection() {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
                         return !stopped && server.startElection();
                     } catch (IOException notNow) {
-                        LOG.debug("no election", notNow);
+                        LOG.debug("cannot start an election", notNow);
                         return false;
                     }
                 },
                 task -> Thread.ofVirtual().start(task));
     }
 
-    /**
-     * The failure detector's word that a node's process has died or fallen silent. If it was the
-     * leader, the first of the surviving voters asks for votes at once, the second after {@link
-     * StoreTimings#rank}, and so on, each only if nobody leads by then; witnesses come last. To be
-     * told on every node.
-     *
-     * @param name the node's
-     */
+    /** Reports the failure detector's verdict that a node has died or stopped responding. If it was the leader, the first surviving voter starts an election immediately, the second after {@link StoreTimings#rank}, and so on, each only if there is no new leader by then. Witnesses come last. Call this on every node. @param name the name of the failed node */
     public void onPeerDead(String name) {
         if (!leads(name)) {
             return;
@@ -376,7 +302,7 @@ public final class Store implements AutoCloseable {
         var _ = startElection();
     }
 
-    /** Whether this is the leader that this node knows. */
+    /** Returns whether the named node is the leader as far as this node knows. */
     private boolean leads(String name) {
         return leader().map(MemberId::name).filter(name::equals).isPresent();
     }
@@ -386,12 +312,12 @@ public final class Store implements AutoCloseable {
                 .map(RatisNames::memberId);
     }
 
-    /** Where this node listens; of use when the settings left the port to the system. */
+    /** Returns the listen port, which is useful if the settings let the system choose it. */
     int port() {
         return server.port();
     }
 
-    /** As this node knows them. */
+    /** Returns the membership as this node knows it. */
     public Members members() {
         return RatisNames.members(server.division().getRaftConf());
     }
@@ -420,7 +346,7 @@ public final class Store implements AutoCloseable {
             case CANDIDATE -> Role.CANDIDATE;
             case FOLLOWER -> Role.FOLLOWER;
             case LISTENER -> Role.LISTENER;
-            case UNRECOGNIZED -> throw new IllegalStateException("no role: " + role);
+            case UNRECOGNIZED -> throw new IllegalStateException("unknown role: " + role);
         };
     }
 
@@ -448,11 +374,7 @@ public final class Store implements AutoCloseable {
         return peers;
     }
 
-    /**
-     * The youngest generation of this cluster that any reachable member serves; when it is above
-     * this node's own, this node must be wiped and added again. Blocks for some seconds where
-     * members do not answer.
-     */
+    /** Returns the newest generation of this cluster that any reachable member serves. If it is higher than this node's, this node must be wiped and added again. Blocks for several seconds if members do not respond. */
     public long youngestGeneration() {
         long youngest = identity.generation();
         for (Member member : members().all().toList()) {
@@ -464,14 +386,14 @@ public final class Store implements AutoCloseable {
                         youngest = Math.max(youngest, generation.orElse(0));
                     }
                 } catch (IOException | RuntimeException unreached) {
-                    LOG.debug("{} does not say its generation", member.id(), unreached);
+                    LOG.debug("cannot query the generation of {}", member.id(), unreached);
                 }
             }
         }
         return youngest;
     }
 
-    /** Ends this node's part. Commands on their way fail. Blocks until all is on the disk. */
+    /** Stops this replica. Pending commands fail. Blocks until all data is on disk. */
     @Override
     public void close() {
         if (!closed.compareAndSet(false, true)) {
@@ -482,13 +404,13 @@ public final class Store implements AutoCloseable {
         try {
             server.close();
         } catch (IOException failed) {
-            LOG.warn("the store was not closed in order: {}", failed.toString());
+            LOG.warn("the store did not close cleanly: {}", failed.toString());
         }
         timer.shutdownNow();
         events.close();
     }
 
-    /** For {@link Submissions}: to the leader, through the present server. */
+    /** Routes {@link Submissions} to the leader through the current server. */
     private final class Way implements Submissions.Way {
         @Override
         public Optional<RaftPeerId> leader() {
@@ -518,7 +440,8 @@ public final class Store implements AutoCloseable {
 
         @Override
         public void applied() {
-            // not while the server starts and applies what it finds, for then there is none yet
+            // Skip this while the server replays its log at startup, when the server field is not
+            // yet usable.
             if (started && !stopped && server.leads()) {
                 news.committed();
             }
@@ -551,16 +474,16 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Leaves the others no doubt that this node is gone, after why it stopped has been told. */
+    /** Closes the server after the reason for the stop has been reported, so that the other nodes see this one as down. */
     private void shutDown() {
         submissions.close();
         if (!events.awaitEnd(END_PAUSE_MS)) {
-            events.broken("Ratis has shut down; its reason is in the log.");
+            events.broken("Ratis has shut down; see the log for the reason.");
         }
         try {
             server.close();
         } catch (IOException failed) {
-            LOG.warn("the store was not closed in order: {}", failed.toString());
+            LOG.warn("the store did not close cleanly: {}", failed.toString());
         }
     }
 }

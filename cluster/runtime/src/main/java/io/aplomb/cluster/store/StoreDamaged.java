@@ -3,10 +3,7 @@ package io.aplomb.cluster.store;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * The data of this node cannot be trusted: something that was agreed on may be missing, and a node
- * that does not know what it has forgotten must not vote. The message says what to do.
- */
+/** Thrown when this node's data cannot be trusted. Committed entries may be missing, and a node that may have lost entries must not vote. The message explains how to recover. */
 public final class StoreDamaged extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -15,11 +12,12 @@ public final class StoreDamaged extends IOException {
                 where
                         + ": "
                         + what
-                        + ". This node may have forgotten changes that were acknowledged, so it must not vote with this"
-                        + " data. Replace it: on another node `aplomb cluster node remove "
+                        + ". This node may have lost acknowledged changes, so it must not vote"
+ + " with this data. To replace it, run on another node `aplomb cluster"
+ + " node remove "
                         + identity.self().name()
                         + "`, then add it again with `aplomb cluster node add "
                         + identity.self().name()
-                        + "`, which starts it empty. The others lose nothing.");
+                        + "`, which starts it empty. The other nodes lose no data.");
     }
 }

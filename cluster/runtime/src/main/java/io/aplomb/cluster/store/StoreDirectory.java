@@ -12,17 +12,17 @@ import java.util.Properties;
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * A node's directory:
+ * Layout of a node's store directory:
  *
  * <pre>
- * identity      whose data this is, and the members it began with; its name appears when all else is in place
- * raft/GROUP/   the log and the snapshots of the present generation, Ratis's own
- * old/          what an earlier generation left, for a person to look at
+ * identity      owner of the data and initial members; created last, when all else is in place
+ * raft/GROUP/   Ratis's log and snapshots for the current generation
+ * old/          data of the previous generation, kept for the operator
  * </pre>
  *
- * Ratis would make a directory that is missing as if the node were new, and a voter that forgot its
- * vote can vote twice. So the directory is made here and only here, and Ratis is only ever asked to
- * recover.
+ * Ratis would create a missing directory as if the node were new, and a voter that has forgotten its
+ * vote can vote twice. Only this class therefore creates the directory, and Ratis is always started
+ * in recovery mode.
  */
 final class StoreDirectory {
     private static final String IDENTITY = "identity";
@@ -35,7 +35,7 @@ final class StoreDirectory {
         this.root = root;
     }
 
-    /** What the identity file says. */
+    /** Content of the identity file. */
     record Marker(StoreIdentity identity, Members first) {}
 
     Path raft() {
@@ -54,7 +54,7 @@ final class StoreDirectory {
         return group(identity).resolve("sm");
     }
 
-    /** Empty when the directory holds nothing yet. */
+    /** Reads the identity file, or returns empty if the directory is not initialized. */
     Optional<Marker> marker() throws IOException {
         Path file = root.resolve(IDENTITY);
         if (!Files.exists(file)) {
@@ -76,7 +76,7 @@ final class StoreDirectory {
         }
     }
 
-    /** The term in which this node last had a part; 0 for none. */
+    /** Returns the last term that this node has seen, or 0 for none. */
     long term(StoreIdentity identity) throws IOException {
         Properties meta = new Properties();
         try (var in = Files.newBufferedReader(log(identity).resolve(META_FILE))) {
@@ -87,26 +87,20 @@ final class StoreDirectory {
         }
     }
 
-    /**
-     * @throws StoreDamaged when the directory has an identity and not the data
-     */
+    /** Verifies that the data for an identity exists. @throws StoreDamaged if it is missing */
     void checkPresent(StoreIdentity identity) throws IOException {
         if (!Files.exists(log(identity).resolve(META_FILE))) {
-            throw new StoreDamaged(group(identity), "the data of this node has gone", identity);
+            throw new StoreDamaged(group(identity), "the data of this node is missing", identity);
         }
     }
 
-    /**
-     * What a new generation begins with.
-     *
-     * @param index of the last entry that the snapshot holds
-     */
+    /** Initial state of a new generation. @param index the index of the last entry that the snapshot covers */
     record Seed(long term, long index, byte[] snapshot) {}
 
-    /** Makes the directory of one generation and, as the last step, gives it its identity. */
+    /** Creates the directory for a generation and, as the last step, writes the identity file. */
     void make(Marker marker, Optional<Seed> seed) throws IOException {
         StoreIdentity identity = marker.identity();
-        Durable.deleteTree(group(identity)); // of an attempt that did not come to its end
+        Durable.deleteTree(group(identity)); // left by an interrupted attempt
         Files.createDirectories(log(identity));
         Files.createDirectories(snapshots(identity));
         if (seed.isPresent()) {
@@ -133,10 +127,7 @@ final class StoreDirectory {
         putAwayOthers(identity);
     }
 
-    /**
-     * Ratis would serve every group it finds; those of earlier generations are kept where it does
-     * not look.
-     */
+    /** Moves the groups of earlier generations out of the way, because Ratis would serve every group that it finds. */
     void putAwayOthers(StoreIdentity identity) throws IOException {
         List<Path> others = new ArrayList<>();
         try (var groups = Files.newDirectoryStream(raft())) {
@@ -154,7 +145,7 @@ final class StoreDirectory {
         }
     }
 
-    /** Frees the names for a node that begins anew. */
+    /** Deletes the identity and the data, so that the node can be initialized again. */
     void clear() throws IOException {
         Files.deleteIfExists(root.resolve(IDENTITY));
         Durable.syncFolder(root);
@@ -164,7 +155,7 @@ final class StoreDirectory {
     private static String text(Marker marker) {
         StoreIdentity identity = marker.identity();
         return """
-                # Whose data this directory holds. Written once; do not copy it to another machine.
+                # Owner of the data in this directory. Written once; do not copy it to another machine.
                 cluster=%s
                 generation=%d
                 self=%s
@@ -199,7 +190,7 @@ final class StoreDirectory {
         for (String word : text.isBlank() ? new String[0] : text.strip().split(" +")) {
             String[] parts = word.split("/");
             if (parts.length != 4) {
-                throw new IllegalArgumentException("no member: " + word);
+                throw new IllegalArgumentException("invalid member: " + word);
             }
             members.add(
                     new Member(
@@ -214,7 +205,7 @@ final class StoreDirectory {
     private static String word(Properties words, String key) {
         String word = words.getProperty(key);
         if (word == null) {
-            throw new IllegalArgumentException("no " + key);
+            throw new IllegalArgumentException("missing key " + key);
         }
         return word;
     }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.store;
 
-/** Why a command, a reading or a change of members was not done. */
+/** Failure of a command, a read barrier or a membership change. */
 public abstract sealed class StoreException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -8,7 +8,7 @@ public abstract sealed class StoreException extends Exception {
         super(message);
     }
 
-    /** It was certainly not done and never will be. */
+    /** The request was not committed and never will be. */
     public static final class NotCommitted extends StoreException {
         private static final long serialVersionUID = 1;
 
@@ -17,7 +17,7 @@ public abstract sealed class StoreException extends Exception {
         }
     }
 
-    /** Nobody led within the deadline, so it was certainly not done and never will be. */
+    /** There was no leader before the deadline, so the request was not committed and never will be. */
     public static final class NoLeader extends StoreException {
         private static final long serialVersionUID = 1;
 
@@ -26,10 +26,7 @@ public abstract sealed class StoreException extends Exception {
         }
     }
 
-    /**
-     * It may have been done, or may yet be: a leader had it and fell silent. Only a look at the
-     * state can tell.
-     */
+    /** The outcome is unknown, because a leader received the request and stopped responding. It may have been committed or may still be; only reading the state can show which. */
     public static final class Unknown extends StoreException {
         private static final long serialVersionUID = 1;
 

@@ -1,9 +1,4 @@
 package io.aplomb.cluster.store;
 
-/**
- * Whose data a directory holds.
- *
- * @param generation 1 for a new cluster, and one more each time {@link Store#rebuild} gave up a
- *     majority
- */
+/** Identity of the data in a store directory. @param generation 1 for a new cluster; increases each time {@link Store#rebuild} abandons a majority */
 public record StoreIdentity(String clusterId, long generation, MemberId self) {}

@@ -2,61 +2,29 @@ package io.aplomb.cluster.store;
 
 import java.util.Optional;
 
-/**
- * Told what happens to a store.
- *
- * <p>Threads: all calls come one at a time from one thread of the store, in the order in which
- * things happened. A call may take its time (up to {@value Events#WAITING_MAX} commands wait, then
- * applying waits), but must not wait for a future of the same store. An exception is logged and
- * changes nothing.
- */
+/** Listener for store events. <p>One store thread makes all calls, in event order. A call may take a while: up to {@value Events#WAITING_MAX} commands are queued before applying blocks. It must not wait for a future of the same store. Exceptions are logged and otherwise ignored. */
 public interface StoreListener {
-    /**
-     * The machine of this node has applied a command. After a start those come again that the last
-     * snapshot does not hold; the index tells.
-     */
+    /** Called after the local state machine has applied a command. After a restart, commands that the last snapshot does not cover are delivered again, and can be recognized by their index. */
     void applied(long term, long index, byte[] command, byte[] reply);
 
-    /**
-     * The machine of this node was replaced by another's snapshot, which holds all up to this
-     * index.
-     */
+    /** Called after the local state machine was replaced with another node's snapshot, which covers all entries up to the index. */
     default void restored(long term, long index) {}
 
-    /**
-     * This node leads, takes commands, and its machine has applied everything agreed on before this
-     * term. It may be over already: whatever is done in a leader's name carries the term, and those
-     * who see a higher one refuse it.
-     */
+    /** Called when this node is the leader, accepts commands and has applied everything committed in earlier terms. It may already have lost the leadership, so every action as leader must carry the term, and receivers that have seen a higher term must reject it. */
     void leads(long term);
 
-    /**
-     * This node does not lead.
-     *
-     * @param leader empty when this node has stopped leading and does not know who does now
-     */
+    /** Called when this node is not the leader. @param leader the leader, or empty if this node has stepped down and does not know its successor */
     void follows(Optional<MemberId> leader, long term);
 
-    /** The members have changed; called on every node that is told, also at the start. */
+    /** Called on every node when it learns of a membership change, and at startup. */
     default void membersChanged(Members members) {}
 
-    /**
-     * The others have taken this node out of the store. It takes no further part; close the store.
-     */
+    /** Called when the other nodes have removed this one. It no longer participates, and the store should be closed. */
     default void removed() {}
 
-    /**
-     * There is a younger generation of this cluster: a majority of this one was given up for good
-     * (see {@link Store#rebuild}). What this node holds is out of date; it must be wiped and added
-     * again.
-     */
+    /** Called when a newer generation of this cluster exists (see {@link Store#rebuild}). This node's data is obsolete, and the node must be wiped and added again. */
     default void superseded(long generation) {}
 
-    /**
-     * The store of this node has stopped, for a disk that is full or broken, or for a bug. Nothing
-     * is lost that was acknowledged; this node takes no further part until it is opened again.
-     *
-     * @param reason for a person, with what to do
-     */
+    /** Called when this node's store has stopped because of a full or failed disk, or a bug. No acknowledged data is lost, but the node does not participate until the store is reopened. @param reason a message for the operator, including the remedy */
     void broken(String reason);
 }

@@ -5,17 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a node's part in the store stands on.
- *
- * @param directory of the store alone; made when missing
- * @param clusterId never two clusters with the same
- * @param self this node as the others reach it
- * @param bind where to listen; the port is that of {@code self} unless something stands between
- * @param tls null only where nobody else can reach the ports: in tests
- * @param routes members that this node reaches at another address than the members' own, for
- *     instance behind a translation of addresses
- */
+/** Immutable settings of a node's store. @param directory a directory used only by the store, created if missing @param clusterId the unique cluster ID @param self this node, with the address at which the others reach it @param bind the listen address, whose port is that of {@code self} unless connections are forwarded @param tls the TLS settings; null only in tests, where the ports are not reachable from outside @param routes the members that this node reaches at an address other than their own, for example through NAT */
 public record StoreSettings(
         Path directory,
         String clusterId,
@@ -29,7 +19,7 @@ public record StoreSettings(
         routes = Map.copyOf(routes);
     }
 
-    /** Listens where it says it is, with the ordinary patience. */
+    /** Creates settings that listen on the member's own address and use the standard timings. */
     public StoreSettings(Path directory, String clusterId, Member self, @Nullable StoreTls tls) {
         this(
                 directory,

@@ -3,14 +3,7 @@ package io.aplomb.cluster.store;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * How a node's part in the store stands, at the moment of asking.
- *
- * @param leader empty when this node knows of none
- * @param commitIndex last entry that this node knows to be agreed on
- * @param appliedIndex last entry that its machine holds
- * @param peers the other members, as the leader sees them; empty on any other node
- */
+/** Immutable snapshot of the status of a node's store. @param leader the leader, or empty if this node knows of none @param commitIndex the last entry that this node knows to be committed @param appliedIndex the last entry applied to its state machine @param peers the other members as seen by the leader; empty on other nodes */
 public record StoreStatus(
         Role role,
         long term,
@@ -21,24 +14,19 @@ public record StoreStatus(
         List<Peer> peers) {
 
     public enum Role {
-        /** Leads and takes commands. */
+        /** The leader, accepting commands. */
         LEADER,
-        /** Was elected, and has not yet applied what was agreed on before. */
+        /** Elected, but has not yet applied the entries committed in earlier terms. */
         LEADER_NOT_READY,
         FOLLOWER,
-        /** Asks for votes. */
+        /** Requesting votes. */
         CANDIDATE,
-        /** Is told all, has no vote. */
+        /** Receives all entries but has no vote. */
         LISTENER,
-        /** Takes no part: closed, removed, or broken. */
+        /** Not participating: closed, removed or failed. */
         STOPPED
     }
 
-    /**
-     * Another member as the leader sees it.
-     *
-     * @param lag how many agreed entries it does not yet know to be agreed on
-     * @param silentMs since its last answer
-     */
+    /** Another member as seen by the leader. @param lag the number of committed entries that it does not yet know to be committed @param silentMs the time since its last response */
     public record Peer(MemberId id, long lag, long silentMs) {}
 }

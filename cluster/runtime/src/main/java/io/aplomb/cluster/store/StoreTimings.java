@@ -2,17 +2,10 @@ package io.aplomb.cluster.store;
 
 import java.time.Duration;
 
-/**
- * How patient the store is. The leader beats every half of {@code electionMin}; a follower that has
- * heard nothing for a time between {@code electionMin} and {@code electionMax} asks for votes.
- * These timers are the fallback of {@link Store#onPeerDead}, which does not wait for them.
- *
- * @param deadline within which a submitted command succeeds or fails
- * @param rank by how much each survivor lets the one before it go first
- */
+/** Timeouts of the store. The leader sends a heartbeat every half {@code electionMin}. A follower that receives nothing for a random time between {@code electionMin} and {@code electionMax} starts an election. These timers are a fallback for {@link Store#onPeerDead}, which does not wait for them. @param deadline the time within which a submitted command succeeds or fails @param rank the delay between the elections that successive survivors start */
 public record StoreTimings(
         Duration electionMin, Duration electionMax, Duration deadline, Duration rank) {
-    /** One network, machines that answer: 150 to 300 ms. */
+    /** For responsive machines on one network: an election timeout of 150 to 300 ms. */
     public static final StoreTimings STANDARD =
             new StoreTimings(
                     Duration.ofMillis(150),
@@ -20,7 +13,7 @@ public record StoreTimings(
                     Duration.ofSeconds(5),
                     Duration.ofMillis(120));
 
-    /** Slow or overcommitted machines: 600 to 1200 ms. */
+    /** For slow or overcommitted machines: an election timeout of 600 to 1200 ms. */
     public static final StoreTimings RELAXED =
             new StoreTimings(
                     Duration.ofMillis(600),
@@ -31,7 +24,7 @@ public record StoreTimings(
     public StoreTimings {
         if (electionMin.toMillis() < 20 || electionMax.compareTo(electionMin) <= 0) {
             throw new IllegalArgumentException(
-                    "no range of time-outs: " + electionMin + " to " + electionMax);
+                    "invalid election timeout range: " + electionMin + " to " + electionMax);
         }
     }
 }

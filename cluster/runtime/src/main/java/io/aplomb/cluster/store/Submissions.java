@@ -22,15 +22,9 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Commands on their way to the log. Each is sent to whoever leads, and again when that one fails,
- * is silent for a second, or another one leads; {@link Sessions} sees to it that it is applied
- * once. At its deadline it fails, and says whether it may have been done.
- *
- * <p>Thread-safe. Futures are completed on virtual threads: what hangs on them may block.
- */
+/** Commands in flight to the log. Each is sent to the current leader, and resent if that node fails, does not respond for a second or is replaced. {@link Sessions} ensures that it is applied only once. At its deadline, a command fails with an exception that shows whether it may have been committed. <p>Thread-safe. Futures complete on virtual threads, so callbacks may block. */
 final class Submissions {
-    /** Where commands go. */
+    /** Transport to the leader. */
     interface Way {
         Optional<RaftPeerId> leader();
 
@@ -56,17 +50,14 @@ final class Submissions {
         this.timer = timer;
     }
 
-    /** Fails only with a {@link StoreException}. */
+    /** Submits a command. The future fails only with a {@link StoreException}. */
     CompletableFuture<byte[]> submit(byte[] command, Duration within) {
         long deadlineNs = System.nanoTime() + within.toNanos();
         return session(within)
                 .thenCompose(id -> begin(new Submission(id, sequence(), command, deadlineNs)));
     }
 
-    /**
-     * The index of an entry that changes nothing, and stands behind all that was acknowledged
-     * before this call.
-     */
+    /** Appends a no-op entry, which follows everything acknowledged before this call, and returns its index. */
     CompletableFuture<Long> mark(Duration within) {
         return begin(
                         new Submission(
@@ -92,14 +83,11 @@ final class Submissions {
         }
     }
 
-    /**
-     * The session of this process; asked for with the first command, and anew when it is no longer
-     * known.
-     */
+    /** Returns the session of this process. It is opened with the first command, and reopened if it has expired. */
     private synchronized CompletableFuture<Long> session(Duration within) {
         if (session == null || session.isCompletedExceptionally()) {
             long deadlineNs = System.nanoTime() + within.toNanos();
-            // One asked for in vain does no harm, so a failure says nothing of the command.
+            // An unused session is harmless, and the command itself has not been sent yet.
             session =
                     begin(new Submission(Envelope.NEW_SESSION, 0, NOTHING, deadlineNs))
                             .thenApply(Submissions::index)
@@ -113,7 +101,7 @@ final class Submissions {
         Throwable cause = cause(failure);
         return cause instanceof StoreException.NoLeader none
                 ? none
-                : new StoreException.NotCommitted("it was not sent: " + message(cause));
+                : new StoreException.NotCommitted("the command was not sent: " + message(cause));
     }
 
     private synchronized void dropSession(long id) {
@@ -137,7 +125,7 @@ final class Submissions {
         return submission.result;
     }
 
-    /** Sends those again that went to another, or wait for somebody to lead. */
+    /** Resends the commands that went to another node or are waiting for a leader. */
     void leaderChanged() {
         Optional<RaftPeerId> leader = way.leader();
         if (leader.isPresent()) {
@@ -145,13 +133,13 @@ final class Submissions {
         }
     }
 
-    /** Fails all that is on its way. */
+    /** Fails all commands in flight. */
     void close() {
         closed = true;
         open.forEach(Submission::giveUp);
     }
 
-    /** One command on its way. */
+    /** One command in flight. */
     private final class Submission {
         private final long session;
         private final long sequence;
@@ -161,11 +149,11 @@ final class Submissions {
 
         // All guarded by this.
         private boolean done;
-        private boolean perhaps; // a leader may have taken it
-        private boolean met; // somebody led
+        private boolean perhaps; // a leader may have accepted it
+        private boolean met; // there was a leader at some point
         private int attempts;
-        private @Nullable RaftPeerId at; // who has it now
-        private String last = "nobody led";
+        private @Nullable RaftPeerId at; // the target of the current attempt
+        private String last = "there was no leader";
         private @Nullable Future<?> deadline;
         private @Nullable Future<?> silence;
 
@@ -207,7 +195,7 @@ final class Submissions {
                 cancel(silence);
                 silence =
                         timer.schedule(
-                                () -> abandon(attempt, "it was silent"),
+                                () -> abandon(attempt, "no response"),
                                 SILENT_MS,
                                 TimeUnit.MILLISECONDS);
             }
@@ -233,7 +221,7 @@ final class Submissions {
                                     });
         }
 
-        /** Another leads: what the former one has may be lost, or not. */
+        /** Resends to a new leader. The attempt at the previous leader may or may not have been lost. */
         void redirect(RaftPeerId leader) {
             int attempt;
             synchronized (this) {
@@ -242,7 +230,7 @@ final class Submissions {
                 }
                 attempt = attempts;
             }
-            abandon(attempt, "another leads");
+            abandon(attempt, "the leader changed");
             attempt();
         }
 
@@ -267,7 +255,7 @@ final class Submissions {
                 }
                 perhaps |= !isRefusal(failure);
                 if (attempt != attempts || at == null) {
-                    return; // another attempt is on its way
+                    return; // another attempt is in flight
                 }
                 last = leader + ": " + message(failure);
                 at = null;
@@ -282,7 +270,7 @@ final class Submissions {
             switch (answer.kind()) {
                 case DONE -> finish(answer.reply(), null);
                 case SETTLED ->
-                        fail(new StoreException.Unknown("it came when it had been given up"));
+                        fail(new StoreException.Unknown("the command arrived after it had been abandoned"));
                 case NO_SESSION -> {
                     dropSession(session);
                     boolean mayHaveBeenDone;
@@ -290,7 +278,7 @@ final class Submissions {
                         mayHaveBeenDone = perhaps;
                     }
                     if (mayHaveBeenDone) {
-                        fail(new StoreException.Unknown("the session had ended"));
+                        fail(new StoreException.Unknown("the session had expired"));
                     } else {
                         renew();
                     }
@@ -298,7 +286,7 @@ final class Submissions {
             }
         }
 
-        /** It was certainly not done under this session: it may go under a new one. */
+        /** Resubmits under a new session. The command was certainly not applied under the old one. */
         private void renew() {
             Duration rest = Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()));
             var _ =
@@ -314,18 +302,18 @@ final class Submissions {
             }
         }
 
-        /** The deadline. */
+        /** Fails the command at its deadline or on shutdown. */
         void giveUp() {
             StoreException why;
             synchronized (this) {
                 if (perhaps || at != null) {
-                    why = new StoreException.Unknown("no answer in time; the last was " + last);
+                    why = new StoreException.Unknown("no response in time; last attempt: " + last);
                 } else if (met) {
                     why =
                             new StoreException.NotCommitted(
-                                    "refused until the deadline; the last was " + last);
+                                    "refused until the deadline; last attempt: " + last);
                 } else {
-                    why = new StoreException.NoLeader("nobody led until the deadline");
+                    why = new StoreException.NoLeader("there was no leader before the deadline");
                 }
             }
             fail(why);
@@ -380,11 +368,7 @@ final class Submissions {
         return failure.getClass().getSimpleName() + ": " + failure.getMessage();
     }
 
-    /**
-     * Whether the command was certainly not taken. A leader that steps down tells those whose
-     * commands are in its log the same as those it refuses, that it does not lead, but then it
-     * names no other (RaftServerImpl and LeaderStateImpl of Ratis 3.3.0).
-     */
+    /** Returns whether the command was certainly not accepted. A leader that steps down sends the same not-leader error for commands already in its log as for those it rejects, but in that case suggests no other leader (RaftServerImpl and LeaderStateImpl in Ratis 3.3.0). */
     private static boolean isRefusal(Throwable failure) {
         return switch (failure) {
             case NotLeaderException other -> other.getSuggestedLeader() != null;

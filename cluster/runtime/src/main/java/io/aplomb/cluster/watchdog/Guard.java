@@ -15,12 +15,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The daemon's side of the guard: starts it, tells it, hears from it, and starts it again with all
- * it has to know when it dies or hangs.
- *
- * <p>Nothing here waits for the guard; every method may be called from any thread.
- */
+/** Daemon-side handle of the lease watchdog, a separate process that stops this node's resources when its lease expires. This class starts the process, sends it commands and receives its reports. If the process dies or hangs, it is restarted with the full state. <p>Thread-safe. Only the close methods wait for the process. */
 public final class Guard implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
@@ -30,7 +25,7 @@ public final class Guard implements Closeable {
     private static final long PAUSE_MS = 1_000;
     private static final long FAREWELL_MS = 5_000;
 
-    /** One that lives that long was no failed start. */
+    /** A process that lives at least this long does not count as a failed start. */
     private static final long LIVED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<String> program;
@@ -45,77 +40,55 @@ public final class Guard implements Closeable {
         this.outbox = new GuardOutbox(settings);
     }
 
-    /**
-     * Starts it. It is in the network namespace of the calling thread.
-     *
-     * @param diary where it writes what no daemon hears any more
-     * @param listener hears all reports, one after the other, on a thread that is to be given back
-     *     soon
-     * @throws IOException when the kernel starts no process
-     */
+    /** Starts the watchdog in the network namespace of the calling thread. @param diary the log to which it writes its reports once the daemon is gone @param listener receives all reports in order, and must return promptly @throws IOException if the process cannot be started */
     public static Guard start(
             GuardSettings settings, GuardDiary diary, Consumer<GuardReport> listener)
             throws IOException {
         Guard guard = new Guard(settings, GuardProgram.words(diary), listener);
         Running first = guard.spawn();
-        Thread _ = Thread.ofPlatform().daemon().name("guard").start(() -> guard.supervise(first));
+        Thread _ = Thread.ofPlatform().daemon().name("lease-watchdog").start(() -> guard.supervise(first));
         return guard;
     }
 
-    /** Other settings from now on, also for what it is doing at this moment. */
+    /** Applies new settings, which also affect any stop in progress. */
     public void configure(GuardSettings settings) {
         outbox.configure(settings);
     }
 
-    /**
-     * This machine may hold what it holds until then.
-     *
-     * @param deadlineNs by {@link System#nanoTime}; an earlier one than before counts too
-     * @param policy what happens when it passes
-     */
+    /** Sets the time until which this node may keep its resources. @param deadlineNs a {@link System#nanoTime} value, which may also shorten the current lease @param policy the action to take when the deadline passes */
     public void lease(long deadlineNs, LapsePolicy policy) {
         outbox.lease(new GuardOrder.Lease(deadlineNs, policy));
     }
 
-    /**
-     * To be called before the resource is started, and again when its recipe changes.
-     *
-     * @return completed when the guard knows it: the resource may be started then
-     */
+    /** Registers a resource. Call this before starting the resource, and again when its stop steps change. @return a future that completes once the watchdog knows the resource, after which it may be started */
     public CompletableFuture<Void> hold(Hold hold) {
         return outbox.hold(hold);
     }
 
-    /** To be called after the resource was stopped. */
+    /** Unregisters a resource. Call this after the resource has stopped. */
     public void release(String id) {
         outbox.release(id);
     }
 
-    /** The guard's process id; changes when it is started again. */
+    /** Returns the PID of the watchdog, which changes on a restart. */
     public int pid() {
         return pid;
     }
 
-    /**
-     * Says farewell: the guard ends and stops nothing, but for what it is stopping already. Waits
-     * for that.
-     */
+    /** Shuts down the watchdog and waits for it to exit. It finishes any stops in progress but starts no new ones. */
     @Override
     public void close() {
         close(false);
     }
 
-    /**
-     * As {@link #close()}, but the guard stops all that is held before it ends, and fences this
-     * machine where it cannot and may: nobody is left who would.
-     */
+    /** Like {@link #close()}, but the watchdog first stops all registered resources. If that fails and self-fencing is configured, it fences this machine, because no other process remains to do so. */
     public void closeAndStop() {
         close(true);
     }
 
     private void close(boolean stopAll) {
         outbox.close(stopAll);
-        // It may be stopping things, which it does to the end.
+        // The watchdog finishes any stops in progress before it exits.
         long farewellMs = outbox.settings().stopMarginMs() + FAREWELL_MS;
         try {
             if (!ended.await(farewellMs, TimeUnit.MILLISECONDS)) {
@@ -127,7 +100,7 @@ public final class Guard implements Closeable {
         }
     }
 
-    /** A process that runs, and our ends of its pipes. */
+    /** A running watchdog process and the daemon's ends of its pipes. */
     private record Running(int pid, int ordersFd, int reportsFd) {}
 
     private Running spawn() throws SystemCallException {
@@ -162,7 +135,7 @@ public final class Guard implements Closeable {
                 try {
                     attend(spawn());
                 } catch (SystemCallException refused) {
-                    LOG.error("the guard does not start: {}", refused.getMessage());
+                    LOG.error("cannot start the lease watchdog: {}", refused.getMessage());
                     outbox.pause(PAUSE_MS);
                 }
             }
@@ -174,12 +147,12 @@ public final class Guard implements Closeable {
         }
     }
 
-    /** Until it ends. */
+    /** Exchanges messages with a watchdog process until it exits. */
     private void attend(Running running) throws InterruptedException {
         long startNs = System.nanoTime();
         GuardWriter writer = new GuardWriter(outbox, running.ordersFd, this::kill);
-        Thread writing = Thread.ofPlatform().daemon().name("guard-orders").start(writer);
-        String how = "its pipe ended";
+        Thread writing = Thread.ofPlatform().daemon().name("lease-watchdog-commands").start(writer);
+        String how = "its pipe was closed";
         try {
             hear(running.reportsFd);
         } catch (SystemCallException broken) {
@@ -210,8 +183,8 @@ public final class Guard implements Closeable {
         try {
             report = ReportText.read(line);
         } catch (IllegalArgumentException unreadable) {
-            // What a Java machine has to say it may print there.
-            LOG.warn("the guard says: {}", line);
+            // The JVM may print its own messages to this pipe.
+            LOG.warn("lease watchdog output: {}", line);
             return;
         }
         if (report instanceof GuardReport.Seen(long number)) {
@@ -229,7 +202,7 @@ public final class Guard implements Closeable {
         }
     }
 
-    /** Its pipes are of no use any more; one that closed them and lives is none. */
+    /** Closes the pipes, and kills and reaps the process. A watchdog that has closed its pipes is useless even if it is still alive. */
     private static String end(Running running) {
         try {
             Descriptors.close(running.ordersFd);
@@ -245,7 +218,7 @@ public final class Guard implements Closeable {
         try {
             boolean _ = Processes.signal(pid, SIGKILL);
         } catch (SystemCallException refused) {
-            LOG.error("the guard hangs and cannot be killed: {}", refused.getMessage());
+            LOG.error("the lease watchdog hangs and cannot be killed: {}", refused.getMessage());
         }
     }
 }

@@ -11,29 +11,29 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the guard decides: (state, event, now) to effects.
+ * Decision logic of the lease watchdog, which maps (state, event, time) to effects.
  *
  * <pre>
- *            lease                 deadline, or the daemon dies
- *  nothing ---------&gt; entitled ---------------------------------&gt; a round: removals of all, then
- *                        ^                                          steps, those that need others first
+ *             lease                deadline passes, or the daemon dies
+ *  no lease ---------&gt; leased ---------------------------------&gt; stop round: all removals, then
+ *                        ^                                        steps, dependents first
  *                        | lease                                       |
  *                        +---------------- all stopped &lt;---------------+
- *                                                                      | some failed, or the margin is over
+ *                                                                      | a stop failed, or the margin expired
  *                                                                      v
  *                                                                   self-fencing
  * </pre>
  *
- * <p>Without a lease nothing is held: what is announced then is stopped at once. A round that has
- * begun is carried to its end, even when a new lease comes meanwhile: half of it is worse than all
- * of it, and the daemon is told what was stopped.
+ * <p>A resource that is registered without a lease is stopped immediately. A stop round always runs
+ * to completion, even if a new lease arrives, because a partial stop is worse than a complete one.
+ * The daemon is notified of what was stopped.
  *
- * <p>Time has to be told ({@link GuardEvent.TimeCame}) after the events that came by then, so that
- * a renewal that was in the pipe before the deadline counts.
+ * <p>The caller must deliver {@link GuardEvent.TimeCame} after the events that had arrived by that
+ * time, so that a renewal written to the pipe before the deadline counts.
  */
 final class GuardCore {
 
-    /** A machine that said it would reset and still runs after so long tries the next way. */
+    /** If the machine still runs this long after a reset attempt, the next method is tried. */
     private static final long FENCING_PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int NO_FENCING = -1;
@@ -59,7 +59,7 @@ final class GuardCore {
     private long fencingUntilNs;
     private long runs;
 
-    /** Takes an event at a time, which never goes back. */
+    /** Processes an event and returns its effects. The time must never decrease. */
     List<GuardEffect> on(GuardEvent event, long nowNs) {
         switch (event) {
             case GuardEvent.Told(GuardOrder order) -> told(order, nowNs);
@@ -74,7 +74,7 @@ final class GuardCore {
         return result;
     }
 
-    /** When {@link GuardEvent.TimeCame} is due; {@link Long#MAX_VALUE} for never. */
+    /** Returns when the next {@link GuardEvent.TimeCame} is due, or {@link Long#MAX_VALUE} if never. */
     long dueNs() {
         long due = leased && !lapsed ? deadlineNs : Long.MAX_VALUE;
         if (inRound && !overdue) {
@@ -92,10 +92,7 @@ final class GuardCore {
         return due;
     }
 
-    /**
-     * Whether the watchdog is fed: while this machine holds nothing that it has no right to, or is
-     * about to be rid of it in time.
-     */
+    /** Returns whether to feed the hardware watchdog. It is fed while this machine holds no resource without a lease, or can still stop them all within the margin. */
     boolean feeds(long nowNs) {
         if (fencing != NO_FENCING) {
             return false;
@@ -151,7 +148,7 @@ final class GuardCore {
         }
     }
 
-    /** What could not be stopped may run again. */
+    /** Clears the failed stops, because a valid lease allows those resources to run again. */
     private void forgetFailures() {
         held.values().stream().filter(GuardCore::hasFailed).forEach(one -> one.settle(Stage.KEPT));
     }
@@ -196,7 +193,7 @@ final class GuardCore {
         proceed(nowNs);
         if (inRound && !overdue && nowNs >= marginEndNs()) {
             overdue = true;
-            tell(new GuardReport.Remark("not all is stopped in time"));
+            tell(new GuardReport.Remark("not all resources were stopped in time"));
             fenceUnlessUnderWay(nowNs);
         }
         if (fencing != NO_FENCING && nowNs >= fencingUntilNs) {
@@ -207,7 +204,7 @@ final class GuardCore {
     private void lapse(long nowNs) {
         lapsed = true;
         if (!wasEntitled && held.isEmpty()) {
-            // A node that has not joined yet has lost nothing.
+            // A node that has not joined yet has nothing to stop.
             return;
         }
         tell(new GuardReport.Lapsed(policy, ms(nowNs - deadlineNs)));
@@ -217,7 +214,8 @@ final class GuardCore {
             fenceUnlessUnderWay(nowNs);
         } else if (policy != LapsePolicy.FREEZE) {
             if (inRound) {
-                // A lease that came meanwhile gave what it covered a margin of its own.
+                // A lease that arrived during the round gives the resources it covered a new
+                // margin.
                 roundSinceNs = deadlineNs;
                 overdue = false;
             }
@@ -225,7 +223,7 @@ final class GuardCore {
         }
     }
 
-    /** Everything that nobody stops yet, by that policy. */
+    /** Applies a policy to every resource that is not already being stopped. */
     private void begin(LapsePolicy by, long sinceNs, long nowNs) {
         if (!inRound) {
             inRound = true;
@@ -245,11 +243,7 @@ final class GuardCore {
         proceed(nowNs);
     }
 
-    /**
-     * Others start what was held here as soon as the margin of the lease is over: what has not
-     * stopped in order by then is killed, all at once as by a power cut. Its steps clean up after
-     * it.
-     */
+    /** Kills all resources that have not stopped gracefully in time, simultaneously as in a power failure, because other nodes start them as soon as the lease margin expires. Their stop steps then run to clean up. */
     private void killLeft(long nowNs) {
         if (!inRound || nowNs < orderEndNs()) {
             return;
@@ -269,11 +263,7 @@ final class GuardCore {
         }
     }
 
-    /**
-     * Whether it can go on demoted: what it needs has to go on, too.
-     *
-     * @param depth how many may follow one another: no more than there are
-     */
+    /** Returns whether a resource can keep running demoted, which requires the same of its dependencies. @param depth the remaining recursion depth, which guards against cycles */
     private boolean isDemotable(Held one, int depth) {
         if (one.hold.demote().isEmpty() || depth < 0) {
             return false;
@@ -294,7 +284,7 @@ final class GuardCore {
         }
     }
 
-    /** Starts what nothing stands in the way of; ends the round when nothing is left. */
+    /** Starts every step that is not blocked by a dependent resource, and ends the round when none is left. */
     private void proceed(long nowNs) {
         if (!inRound) {
             return;
@@ -309,7 +299,8 @@ final class GuardCore {
                 }
             }
             if (!more && isAny(Stage.WAITING) && !isAny(Stage.RUNNING)) {
-                // They need each other in a circle: no order is right, any is better than none.
+                // The dependencies form a cycle. No order is correct, but any is better than not
+                // stopping.
                 held.values().stream()
                         .filter(one -> one.stage == Stage.WAITING)
                         .findFirst()
@@ -371,7 +362,7 @@ final class GuardCore {
         proceed(nowNs);
     }
 
-    /** The step of that one has failed. */
+    /** Handles a failed step by trying the next one, falling back from demote to stop, or giving up. */
     private void failed(Held one, int rc, long nowNs) {
         if (one.next < one.steps().size()) {
             startNext(one, nowNs);
@@ -423,7 +414,7 @@ final class GuardCore {
         }
     }
 
-    /** After the last way the first again, while there is a reason. */
+    /** Tries a self-fencing method, wrapping around after the last one, for as long as fencing is still necessary. */
     private void fence(int number, long nowNs) {
         List<SelfFence> ways = settings.selfFence();
         boolean reason = suicide || inRound || isAny(Stage.FAILED);
@@ -441,7 +432,7 @@ final class GuardCore {
         effects.add(new GuardEffect.Fence(fencing, way));
     }
 
-    /** One that failed leaves the next to try; after the last one there is a pause. */
+    /** Tries the next method after a failure. After the last method, the fencing timeout serves as a pause. */
     private void fencingEnded(int way, int rc, long nowNs) {
         boolean last = way == settings.selfFence().size() - 1;
         if (way == fencing && rc != 0 && !last) {
@@ -457,7 +448,7 @@ final class GuardCore {
         return TimeUnit.NANOSECONDS.toMillis(ns);
     }
 
-    /** What is held, for tests of this class. */
+    /** Returns the IDs of the registered resources, for tests. */
     Set<String> ids() {
         return Set.copyOf(held.keySet());
     }

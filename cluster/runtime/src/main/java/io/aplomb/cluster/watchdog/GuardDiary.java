@@ -9,27 +9,23 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a guard had to tell when its daemon was gone: the next daemon reads it. */
+/** File in which the lease watchdog records its reports while the daemon is gone. The next daemon reads it. */
 public final class GuardDiary {
     private final Path file;
 
-    /** One that is kept in a file, which need not be there. */
+    /** Creates a log backed by a file, which need not exist. */
     public GuardDiary(Path file) {
         this.file = file;
     }
 
-    /**
-     * A report, and when it was made.
-     *
-     * @param atMs in milliseconds since 1970
-     */
+    /** A report with its timestamp. @param atMs milliseconds since the epoch */
     public record Entry(long atMs, GuardReport report) {}
 
     Path file() {
         return file;
     }
 
-    /** Adds a report as the daemon would have read it. */
+    /** Appends a report in its wire format. */
     void add(String line) {
         String entry = System.currentTimeMillis() + " " + line + "\n";
         try {
@@ -41,15 +37,11 @@ public final class GuardDiary {
                             StandardOpenOption.CREATE,
                             StandardOpenOption.APPEND);
         } catch (IOException nobodyToTell) {
-            // what the guard is there for goes on
+            // There is nowhere to report this, and stopping resources must continue.
         }
     }
 
-    /**
-     * Reads what there is, and forgets it.
-     *
-     * @throws IOException where it cannot be read
-     */
+    /** Reads all entries and deletes the file. @throws IOException if the file cannot be read */
     public List<Entry> take() throws IOException {
         List<String> lines;
         try {
@@ -64,7 +56,7 @@ public final class GuardDiary {
             try {
                 entries.add(new Entry(Long.parseLong(parts[0]), ReportText.read(parts[1])));
             } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException torn) {
-                // power was lost while it was written
+                // The line was truncated by a power failure.
             }
         }
         return entries;

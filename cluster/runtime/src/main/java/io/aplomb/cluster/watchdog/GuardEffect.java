@@ -3,31 +3,27 @@ package io.aplomb.cluster.watchdog;
 import io.aplomb.cluster.watchdog.GuardSettings.SelfFence;
 import java.util.List;
 
-/** What the guard does; to be done in the order given. */
+/** An action of the lease watchdog. Effects must be applied in order. */
 sealed interface GuardEffect {
 
-    /** Takes these out of the kernel; answered by {@link GuardEvent.Removed}. */
+    /** Removes addresses and routes from the kernel. The outcome is {@link GuardEvent.Removed}. */
     record Remove(String id, List<Hold.Removal> removals) implements GuardEffect {}
 
-    /** Kills these processes and does not wait for their end. */
+    /** Kills processes without waiting for them to exit. */
     record Kill(List<Step.Target> processes) implements GuardEffect {}
 
-    /** Begins a step; answered by {@link GuardEvent.StepEnded} unless it is aborted. */
+    /** Starts a step. The outcome is {@link GuardEvent.StepEnded}, unless the step is aborted. */
     record Run(long run, Step step) implements GuardEffect {}
 
-    /** Kills what a step started and forgets it. */
+    /** Kills the processes of a step and discards it. */
     record Abort(long run) implements GuardEffect {}
 
-    /** Resets the machine; answered by {@link GuardEvent.FencingEnded} if that is possible. */
+    /** Resets the machine. If the machine survives, the outcome is {@link GuardEvent.FencingEnded}. */
     record Fence(int number, SelfFence way) implements GuardEffect {}
 
-    /** Tells the daemon, if it listens. */
+    /** Sends a report to the daemon, if it is listening. */
     record Tell(GuardReport report) implements GuardEffect {}
 
-    /**
-     * Ends the guard.
-     *
-     * @param safe nothing is held any more: the watchdog may stop
-     */
+    /** Exits the watchdog process. @param safe whether it is safe to disarm the hardware watchdog */
     record End(boolean safe) implements GuardEffect {}
 }

@@ -1,23 +1,23 @@
 package io.aplomb.cluster.watchdog;
 
-/** What happens to the guard. */
+/** An input to the lease watchdog's decision logic. */
 sealed interface GuardEvent {
 
-    /** The daemon said something; the time of a lease is by the guard's own clock here. */
+    /** A command arrived from the daemon. A lease deadline has already been converted to the watchdog's clock. */
     record Told(GuardOrder order) implements GuardEvent {}
 
-    /** The daemon is gone without a farewell. */
+    /** The daemon exited without sending a shutdown command. */
     record Orphaned() implements GuardEvent {}
 
-    /** The addresses and routes of a hold were to be removed. */
+    /** An attempt to remove a resource's addresses and routes has finished. */
     record Removed(String id, boolean gone) implements GuardEvent {}
 
-    /** A way to stop something came to its end. */
+    /** A stop or demote step has finished. */
     record StepEnded(long run, int rc) implements GuardEvent {}
 
-    /** A way to reset the machine came to its end, and the machine still runs. */
+    /** A self-fencing method has finished, and the machine is still running. */
     record FencingEnded(int way, int rc) implements GuardEvent {}
 
-    /** Nothing but that time has passed. */
+    /** Time has passed. */
     record TimeCame() implements GuardEvent {}
 }

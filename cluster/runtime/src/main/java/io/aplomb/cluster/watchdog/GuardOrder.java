@@ -2,31 +2,27 @@ package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.controller.LapsePolicy;
 
-/** What the daemon tells the guard: a line each. */
+/** A command from the daemon to the lease watchdog, sent as one line. */
 sealed interface GuardOrder {
 
-    /** The first. */
+    /** Supplies the settings. This is always the first command. */
     record Configure(GuardSettings settings) implements GuardOrder {}
 
-    /**
-     * This machine may hold what it holds until then.
-     *
-     * @param deadlineNs by {@link System#nanoTime}, which all processes of a machine share
-     */
+    /** Sets the time until which this node may keep its resources. @param deadlineNs a {@link System#nanoTime} value; all processes of a machine share that clock */
     record Lease(long deadlineNs, LapsePolicy policy) implements GuardOrder {}
 
-    /** From now on, or with another recipe than before. */
+    /** Registers a resource, or replaces its stop steps. */
     record Keep(Hold hold) implements GuardOrder {}
 
-    /** No longer. */
+    /** Unregisters a resource. */
     record Release(String id) implements GuardOrder {}
 
-    /** To be answered with {@link GuardReport.Seen}. */
+    /** Requests an acknowledgement with {@link GuardReport.Seen}. */
     record Mark(long number) implements GuardOrder {}
 
-    /** All is to be stopped, whatever the lease: it was given up with things still there. */
+    /** Stops all resources regardless of the lease. Sent when the daemon gives up its lease with resources still active. */
     record StopAll() implements GuardOrder {}
 
-    /** The guard ends and touches nothing, once it is done with what it is at. */
+    /** Makes the watchdog exit after it has finished the work in progress, without stopping anything else. */
     record Done() implements GuardOrder {}
 }

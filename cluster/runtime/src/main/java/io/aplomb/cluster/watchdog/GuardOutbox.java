@@ -12,10 +12,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the guard has to be told: the newest lease, and of each hold what it is to know of it. It
- * does not grow with the time that nobody takes it. For any thread.
- */
+/** Pending commands for the lease watchdog. Only the latest lease and the latest state of each resource are kept, so the outbox does not grow while it is not drained. Thread-safe. */
 final class GuardOutbox {
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -23,10 +20,10 @@ final class GuardOutbox {
     private GuardSettings settings;
     private boolean settingsChanged;
 
-    /** All there are. */
+    /** All registered resources. */
     private final Map<String, Hold> holds = new LinkedHashMap<>();
 
-    /** What the guard does not know yet. */
+    /** The changes that have not been sent yet. */
     private final Map<String, GuardOrder> changes = new LinkedHashMap<>();
 
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
@@ -37,7 +34,7 @@ final class GuardOutbox {
     private boolean stopsAll;
     private long marks;
 
-    /** A batch on its way; {@code waiting} are completed when it has arrived. */
+    /** A batch that was sent. The futures in {@code waiting} complete when it is acknowledged. */
     private record Sent(long mark, List<CompletableFuture<Void>> waiting) {}
 
     GuardOutbox(GuardSettings settings) {
@@ -101,11 +98,7 @@ final class GuardOutbox {
         }
     }
 
-    /**
-     * Takes the last orders.
-     *
-     * @param stopAll whether the guard is to stop what is held before it ends
-     */
+    /** Closes the outbox. Commands that are already queued are still sent. @param stopAll whether the watchdog must stop all resources before it exits */
     void close(boolean stopAll) {
         lock.lock();
         try {
@@ -126,7 +119,7 @@ final class GuardOutbox {
         }
     }
 
-    /** Waits that long, or until it is closed. */
+    /** Sleeps for the given time, or until the outbox is closed. */
     void pause(long ms) throws InterruptedException {
         lock.lock();
         try {
@@ -139,7 +132,7 @@ final class GuardOutbox {
         }
     }
 
-    /** Another guard is to be told all from the beginning. */
+    /** Queues the full state for a restarted watchdog. */
     void startAnew() {
         lock.lock();
         try {
@@ -154,16 +147,12 @@ final class GuardOutbox {
         }
     }
 
-    /** The orders that a new guard hears first; the lease before what it gives the right to. */
+    /** Returns the commands that a new watchdog must receive before any lease or resource. */
     List<GuardOrder> first() {
         return List.of(new GuardOrder.Configure(settings()));
     }
 
-    /**
-     * Waits until there is something, or that long.
-     *
-     * @return orders for one batch, which ends with a mark; empty when there are none
-     */
+    /** Waits up to the given time for pending commands. @return one batch that ends with a mark, or an empty list if nothing is pending */
     List<GuardOrder> take(long ms) throws InterruptedException {
         lock.lock();
         try {
@@ -202,7 +191,7 @@ final class GuardOutbox {
         }
     }
 
-    /** The oldest batch that the guard has not answered; 0 when it has answered all. */
+    /** Returns the mark of the oldest unacknowledged batch, or 0 if there is none. */
     long unanswered() {
         lock.lock();
         try {
@@ -213,7 +202,7 @@ final class GuardOutbox {
         }
     }
 
-    /** The guard has acted on all up to that mark. */
+    /** Records that the watchdog has processed all commands up to a mark. */
     void seen(long mark) {
         List<CompletableFuture<Void>> known = new ArrayList<>();
         lock.lock();
@@ -227,7 +216,7 @@ final class GuardOutbox {
         known.forEach(one -> one.complete(null));
     }
 
-    /** Nobody will be told any more. */
+    /** Cancels the pending futures, because nothing more will be delivered. */
     void abandon() {
         List<CompletableFuture<Void>> lost = new ArrayList<>();
         lock.lock();

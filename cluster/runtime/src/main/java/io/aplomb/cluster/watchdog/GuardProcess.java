@@ -23,15 +23,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The guard's own process: orders on standard input, reports on standard output, one thread that
- * waits for orders, deadlines and the ends of what it started. {@link Guard} starts it; it is not
- * for people.
- *
- * <p>What it does when a deadline passes needs no disk and little memory: its pages are locked, its
- * classes were loaded by a rehearsal, addresses go by netlink. It has real-time priority and the
- * kernel's killer spares it, where permitted.
- */
+/** Main class of the lease watchdog process, which reads commands from standard input and writes reports to standard output. A single thread waits for commands, deadlines and the exit of child processes. {@link Guard} starts it; it is not meant to be run by hand. <p>Reacting to an expired lease needs no disk access and little memory: the pages are locked, a warm-up has loaded the classes, and addresses are removed through netlink. Where permitted, the process has real-time priority and is exempt from the OOM killer. */
 public final class GuardProcess {
 
     private static final int ORDERS_FD = 0;
@@ -39,14 +31,14 @@ public final class GuardProcess {
     private static final int ERRORS_FD = 2;
     private static final int READ_BYTES = 1 << 16;
 
-    /** Above everything of users, below the kernel's own threads. */
+    /** Higher than ordinary user processes, lower than the kernel's own threads. */
     private static final int REAL_TIME_PRIORITY = 60;
 
     private static final int SIGHUP = 1;
     private static final int SIGINT = 2;
     private static final int SIGTERM = 15;
 
-    /** A bug that shows in each round must not become a loop that never ends. */
+    /** Limit on errors, so that a bug that recurs in every iteration cannot cause an endless loop. */
     private static final int FAULT_LIMIT = 100;
 
     private static final long FAREWELL_MS = 500;
@@ -83,10 +75,7 @@ public final class GuardProcess {
         this.reporter = reporter;
     }
 
-    /**
-     * Runs until the daemon says farewell, or is gone and all is stopped. The word is the file of
-     * its diary.
-     */
+    /** Runs until the daemon sends the shutdown command, or until the daemon is gone and all resources are stopped. The only argument is the path of the report log. */
     public static void main(String[] words) throws IOException, InterruptedException {
         for (int signal : new int[] {SIGHUP, SIGINT, SIGTERM}) {
             SignalDisposition.ignore(signal);
@@ -97,7 +86,8 @@ public final class GuardProcess {
                 Removals removals = Removals.open();
                 StepRunner runner = StepRunner.open()) {
             Rehearsal.play(removals, runner, poller);
-            // A log that nobody reads must not make what is started wait.
+            // Discard standard error, so that child processes cannot block on a log that is not
+            // being read.
             Descriptors.dup2(runner.nullFd(), ERRORS_FD);
             Reporter reporter = new Reporter(REPORTS_FD, new GuardDiary(Path.of(words[0])));
             reporter.tell(new GuardReport.Ready((int) ProcessHandle.current().pid(), notes));
@@ -106,13 +96,13 @@ public final class GuardProcess {
         }
     }
 
-    /** What it can get of the system to be there when everything else hangs. */
+    /** Requests the protections that keep this process responsive when the system is overloaded. Returns a description of those that were denied. */
     private static String settleIn() {
         StringJoiner notes = new StringJoiner("; ");
         attempt(notes, "name", () -> write(Path.of("/proc/self/comm"), "aplomb-guard"));
         attempt(
                 notes,
-                "safe from the killer",
+                "exempt from the OOM killer",
                 () -> write(Path.of("/proc/self/oom_score_adj"), "-1000"));
         attempt(notes, "locked in memory", MemoryLock::onFault);
         attempt(notes, "real-time priority", () -> Scheduling.allRealTime(REAL_TIME_PRIORITY));
@@ -165,7 +155,8 @@ public final class GuardProcess {
             hear();
         }
         events.addAll(runner.collect(ready, BootTimer.nowNs()));
-        // After the orders: a renewal that came in time counts, however late it is read.
+        // Queued after the commands, so that a renewal that arrived in time counts even if it is
+        // read late.
         events.add(new GuardEvent.TimeCame());
         while (!events.isEmpty()) {
             core.on(events.remove(), BootTimer.nowNs()).forEach(this::carryOut);
@@ -185,7 +176,7 @@ public final class GuardProcess {
             try {
                 hear(OrderText.read(line));
             } catch (IllegalArgumentException unreadable) {
-                remark("unreadable order: " + unreadable.getMessage());
+                remark("malformed command: " + unreadable.getMessage());
             }
         }
     }
@@ -210,7 +201,7 @@ public final class GuardProcess {
         }
     }
 
-    /** One that is fed goes on with its time, unless it is another that is wanted now. */
+    /** Opens, replaces or disarms the hardware watchdog. Does nothing if its settings are unchanged. */
     private void watch(Optional<WatchdogSettings> wanted) throws SystemCallException {
         if (wanted.equals(watched)) {
             return;
@@ -269,14 +260,14 @@ public final class GuardProcess {
                 try {
                     write(MAGIC_KEYS, String.valueOf(key));
                 } catch (IOException refused) {
-                    remark("no " + way + ": " + refused.getMessage());
+                    remark(way + " failed: " + refused.getMessage());
                     events.add(new GuardEvent.FencingEnded(number, 1));
                 }
             }
         }
     }
 
-    /** Not one of the core's runs, which count from 0, nor none at all. */
+    /** Returns a run ID for a fencing method, distinct from the core's run IDs (which start at 0) and from {@code NO_RUN}. */
     private static long fencingRun(int number) {
         return Held.NO_RUN - 1 - number;
     }
@@ -287,18 +278,18 @@ public final class GuardProcess {
             case GuardReport.Lapsed _, GuardReport.AllStopped _, GuardReport.SelfFencing _ ->
                     tellKernel(report);
             default -> {
-                // For the daemon alone.
+                // Other reports go only to the daemon.
             }
         }
     }
 
-    /** The only log that never waits and that a reset machine's console has shown. */
+    /** Writes a report to the kernel log, the only log that never blocks and that reaches the console before a reset. */
     private static void tellKernel(GuardReport report) {
         try {
             byte[] line = ("<4>aplomb-guard: " + report + "\n").getBytes(StandardCharsets.UTF_8);
             var _ = Files.write(KERNEL_LOG, line, StandardOpenOption.WRITE);
         } catch (IOException unavailable) {
-            // A container has none; the daemon is told all the same.
+            // Containers have no kernel log. The daemon still receives the report.
             return;
         }
     }

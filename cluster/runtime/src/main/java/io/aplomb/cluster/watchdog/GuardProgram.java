@@ -9,39 +9,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** How to start the guard: this Java machine once more, small. */
+/** Command line that starts the lease watchdog as a second, minimal instance of this JVM. */
 final class GuardProgram {
 
-    /** Of what the guard starts itself, and its own. */
+    /** Environment of the watchdog and of the self-fencing programs that it runs. */
     static final Map<String, String> ENVIRONMENT =
             Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL", "C.UTF-8");
 
     private static final String CACHE = "-XX:AOTCache=";
 
-    /**
-     * One collector thread, one compiler, no figures for others, and a heap that it never fills: of
-     * 16 MB from the start, for a cache whose objects do not fit ends the Java machine.
-     */
+    /** Options for a small JVM: a serial collector, one compiler thread, no performance counters and a heap that is never filled. The heap starts at 16 MB, because the JVM exits if the objects of an AOT cache do not fit. */
     private static final List<String> SMALL =
             List.of(
                     "-Xms16m",
                     "-Xmx16m",
                     "-Xss512k",
                     "-XX:+UseSerialGC",
-                    "-XX:+UseCompactObjectHeaders", // as the launcher, or its cache does not fit
+                    // must match the launcher, or its AOT cache is incompatible
+                    "-XX:+UseCompactObjectHeaders",
                     "-XX:TieredStopAtLevel=1",
                     "-XX:CICompilerCount=1",
                     "-XX:ReservedCodeCacheSize=8m",
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
-                    // Standard output is for reports.
+                    // Standard output is reserved for reports.
                     "-Xlog:disable",
                     "-XX:+DisplayVMOutputToStderr",
                     "--enable-native-access=ALL-UNNAMED");
 
     private GuardProgram() {}
 
-    /** Executable and arguments. */
+    /** Returns the executable and its arguments. */
     static List<String> words(GuardDiary diary) throws IOException {
         List<String> words = new ArrayList<>();
         words.add(Files.readSymbolicLink(Path.of("/proc/self/exe")).toString());

@@ -2,71 +2,45 @@ package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.controller.LapsePolicy;
 
-/** What the guard tells: of itself, of what it did. Times are in milliseconds. */
+/** A report from the lease watchdog about its state or its actions. Times are in milliseconds. */
 public sealed interface GuardReport {
 
-    /**
-     * It runs, and has been told all.
-     *
-     * @param notes what it could not get of the system, for people; empty when all is well
-     */
+    /** The watchdog has started. @param notes a human-readable list of the protections that the system denied, or empty if there are none */
     record Ready(int pid, String notes) implements GuardReport {}
 
-    /** It has acted on all that came before that mark. */
+    /** The watchdog has processed all commands before this mark. */
     record Seen(long number) implements GuardReport {}
 
-    /**
-     * The lease is over, or the daemon is gone: what the policy says begins.
-     *
-     * @param lateMs how long after the deadline it was noticed
-     */
+    /** The lease has expired or the daemon is gone, and the watchdog starts to apply the policy. @param lateMs the delay between the deadline and its detection */
     record Lapsed(LapsePolicy policy, long lateMs) implements GuardReport {}
 
-    /**
-     * One thing is stopped, or could not be.
-     *
-     * @param rc 0 for success, else that of the last way that was tried: its exit status, {@link
-     *     #TIMED_OUT}, {@link #NOT_STARTED}, {@link #NOT_REMOVED}
-     * @param ms since the policy began
-     */
+    /** A resource has stopped or has failed to stop. @param rc 0 on success; otherwise the result of the last step, which is its exit status, {@link #TIMED_OUT}, {@link #NOT_STARTED} or {@link #NOT_REMOVED} @param ms the time since the stop round began */
     record Stopped(String id, int rc, long ms) implements GuardReport {}
 
-    /** One thing was demoted and goes on. */
+    /** A resource was demoted and keeps running. */
     record Demoted(String id, long ms) implements GuardReport {}
 
-    /**
-     * The policy is carried out.
-     *
-     * @param failed how many things could not be stopped
-     */
+    /** The policy has been applied to all resources. @param failed the number of resources that could not be stopped */
     record AllStopped(int failed, long ms) implements GuardReport {}
 
-    /** Not all could be stopped in time; the machine resets itself by this. */
+    /** The watchdog is resetting the machine with this method, because not all resources could be stopped in time. */
     record SelfFencing(String method) implements GuardReport {}
 
-    /**
-     * Its watchdog.
-     *
-     * @param fed whether it has one and feeds it
-     */
+    /** State of the hardware watchdog. @param fed whether the device is open and being fed */
     record Watchdog(boolean fed) implements GuardReport {}
 
-    /**
-     * For people.
-     *
-     * @param text one line
-     */
+    /** A message for the log. @param text a single line */
     record Remark(String text) implements GuardReport {}
 
-    /** It died, and is started again. Told by {@link Guard}. */
+    /** The watchdog process died and is being restarted. {@link Guard} creates this report. */
     record Died(int pid, String how) implements GuardReport {}
 
-    /** As a shell says that a time limit was over. */
+    /** Result of a step that timed out, as in timeout(1). */
     int TIMED_OUT = 124;
 
-    /** As a shell says that there is no such program. */
+    /** Result of a step whose program could not be started, as in a shell. */
     int NOT_STARTED = 127;
 
-    /** The kernel did not remove an address or a route. */
+    /** Result of a failure to remove an address or a route. */
     int NOT_REMOVED = 1;
 }

@@ -5,57 +5,43 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What the guard has to know beforehand.
- *
- * @param orderMs how long what is held has for stopping in order, counted from the deadline, in
- *     milliseconds; then its processes are killed, for others start it elsewhere
- * @param stopMarginMs how long stopping everything may take, counted from the deadline, in
- *     milliseconds; after that the machine is reset where {@code selfFence} says how
- * @param selfFence ways to reset this machine, tried in order until one works; empty for never
- * @param watchdog what resets the machine when this process cannot; empty for none
- */
+/** Immutable settings of the lease watchdog. @param orderMs the time after the deadline that resources have for a graceful stop; after that their processes are killed, because other nodes will start them @param stopMarginMs the time after the deadline by which all resources must be stopped; after that the machine is reset if {@code selfFence} is not empty @param selfFence the methods of resetting this machine, tried in order until one works; empty to never reset it @param watchdog the hardware watchdog, which resets the machine if the process cannot; empty for none */
 public record GuardSettings(
         long orderMs,
         long stopMarginMs,
         List<SelfFence> selfFence,
         Optional<WatchdogSettings> watchdog) {
 
-    /** Stops, and nothing more; twenty seconds is what most agents need at most. */
+    /** Stops resources but never resets the machine. Twenty seconds is enough for most agents. */
     public static final GuardSettings DEFAULT =
             new GuardSettings(20_000, List.of(), Optional.empty());
 
     public GuardSettings {
-        Check.argument(orderMs >= 0, "orderMs");
+        Check.argument(orderMs >= 0, "gracefulStopMs");
         Check.argument(stopMarginMs > 0, "stopMarginMs");
         selfFence = List.copyOf(selfFence);
     }
 
-    /** With no time for stopping in order. */
+    /** Creates settings that allow no time for a graceful stop. */
     public GuardSettings(
             long stopMarginMs, List<SelfFence> selfFence, Optional<WatchdogSettings> watchdog) {
         this(0, stopMarginMs, selfFence, watchdog);
     }
 
-    /**
-     * The watchdog.
-     *
-     * @param device {@code /dev/watchdog0}
-     * @param timeoutS seconds without being fed after which it resets the machine
-     */
+    /** Settings of the hardware watchdog. @param device the device, such as {@code /dev/watchdog0} @param timeoutS the number of seconds without a keepalive after which it resets the machine */
     public record WatchdogSettings(Path device, int timeoutS) {
         public WatchdogSettings {
             Check.argument(timeoutS > 0, "timeoutS");
         }
     }
 
-    /** A way to reset this machine. */
+    /** A method of resetting this machine. */
     public sealed interface SelfFence {
 
-        /** A program: {@code reboot -f}, {@code systemctl --force --force reboot}. */
+        /** Runs a program, such as {@code reboot -f} or {@code systemctl --force --force reboot}. */
         record Program(List<String> words) implements SelfFence {
             public Program {
-                Check.argument(!words.isEmpty(), "a program has a name");
+                Check.argument(!words.isEmpty(), "the command must not be empty");
                 words = List.copyOf(words);
             }
 
@@ -65,11 +51,7 @@ public record GuardSettings(
             }
         }
 
-        /**
-         * A key of the kernel: needs no disk and no free memory, and writes no buffer back.
-         *
-         * @param key {@code b} for a reset, {@code o} for power off
-         */
+        /** Triggers a magic SysRq key, which needs neither disk nor free memory and does not flush buffers. @param key {@code b} to reset or {@code o} to power off */
         record MagicKey(char key) implements SelfFence {
             @Override
             public String toString() {

@@ -6,22 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Writes to one guard's process what the outbox has. One that does not answer for a while hangs,
- * and is killed: another takes its place.
- */
+/** Writes the commands in the outbox to one watchdog process. A process that stops acknowledging is considered hung and is killed, so that a new one replaces it. */
 final class GuardWriter implements Runnable {
 
-    /** So often it looks whether the guard has answered. */
+    /** Interval between checks for acknowledgements. */
     private static final long LOOK_MS = 500;
 
-    /**
-     * Looks in a row at which the same batch was not answered. Counted, not timed: a daemon that
-     * was stopped itself has not waited.
-     */
+    /** Number of consecutive checks that may find the same batch unacknowledged. Checks are counted instead of measuring time, so that a daemon that was itself suspended does not blame the watchdog. */
     private static final int PATIENCE_LOOKS = 10;
 
-    /** A full pipe: the guard is busy with one order, which takes it less. */
+    /** Delay before retrying a write to a full pipe. The watchdog processes a command in less time. */
     private static final long ROOM_MS = 5;
 
     private final GuardOutbox outbox;
@@ -29,10 +23,7 @@ final class GuardWriter implements Runnable {
     private final Runnable kill;
     private volatile boolean stopped;
 
-    /**
-     * @param fd does not block
-     * @param kill what is done to a guard that hangs
-     */
+    /** Creates a writer. @param fd a non-blocking descriptor @param kill the action that kills a hung watchdog */
     GuardWriter(GuardOutbox outbox, int fd, Runnable kill) {
         this.outbox = outbox;
         this.fd = fd;
@@ -49,21 +40,21 @@ final class GuardWriter implements Runnable {
                 List<GuardOrder> orders = outbox.take(LOOK_MS);
                 write(orders);
                 if (outbox.isClosed()) {
-                    write(outbox.take(0)); // what came since
+                    write(outbox.take(0)); // commands queued in the meantime
                     write(List.of(new GuardOrder.Done()));
                     return;
                 }
                 patience.look();
             }
         } catch (SystemCallException ended) {
-            // Whoever reads its reports sees that, too.
+            // The thread that reads the reports detects this too.
             stopped = true;
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** There is nobody to write to any more. */
+    /** Stops writing, because the process is gone. */
     void stop() {
         stopped = true;
     }
@@ -84,7 +75,7 @@ final class GuardWriter implements Runnable {
         }
     }
 
-    /** Counts looks that are {@link #LOOK_MS} apart. */
+    /** Detects a hung watchdog by counting checks that are {@link #LOOK_MS} apart. */
     private final class Patience {
         private long lastNs = System.nanoTime();
         private long mark;

@@ -3,20 +3,20 @@ package io.aplomb.cluster.watchdog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A hold, and how far the guard has come with it. */
+/** A leased resource together with the watchdog's progress in stopping it. */
 final class Held {
 
-    /** Of stopping it. */
+    /** Progress of the stop. */
     enum Stage {
-        /** Nobody stops it. */
+        /** Not being stopped. */
         KEPT,
-        /** To be stopped once those that need it are. */
+        /** Waiting for its dependents to stop. */
         WAITING,
-        /** A step of it runs, or its removal. */
+        /** A step or a removal is in progress. */
         RUNNING,
-        /** It is stopped. */
+        /** Stopped. */
         DONE,
-        /** No way was successful. */
+        /** Every step failed. */
         FAILED;
 
         boolean isOpen() {
@@ -24,41 +24,41 @@ final class Held {
         }
     }
 
-    /** No step runs. */
+    /** Run ID meaning that no step is running. */
     static final long NO_RUN = -1;
 
     final Hold hold;
     Stage stage = Stage.KEPT;
 
-    /** Whether its steps are to demote it. */
+    /** Whether the demote steps are in use instead of the stop steps. */
     boolean demoting;
 
-    /** Whether it was demoted and goes on. */
+    /** Whether the resource was demoted and keeps running. */
     boolean demoted;
 
-    /** The next step. */
+    /** Index of the next step. */
     int next;
 
     long run = NO_RUN;
     long limitNs = Long.MAX_VALUE;
 
-    /** Whether its processes were killed since it is to be stopped. */
+    /** Whether its processes have been killed during the current stop. */
     boolean killed;
 
-    /** Whether its removals succeeded; null before. */
+    /** Whether its removals succeeded, or null while that is unknown. */
     @Nullable Boolean removed;
 
     Held(Hold hold) {
         this.hold = hold;
     }
 
-    /** Whether killing its processes would still help: one that is being demoted is to go on. */
+    /** Returns whether killing its processes would help. A resource that is being demoted must keep running. */
     boolean isKillable() {
         boolean atWork = stage == Stage.WAITING || run != NO_RUN;
         return atWork && !demoting && !killed && !hold.processes().isEmpty();
     }
 
-    /** To be stopped from the first step on as one that has crashed. */
+    /** Marks the resource as killed and restarts its stop from the first step, as after a crash. */
     void kill() {
         wait(false);
         run = NO_RUN;
@@ -70,7 +70,7 @@ final class Held {
         return demoting ? hold.demote() : hold.stop();
     }
 
-    /** To be stopped, or demoted, from the first step on. */
+    /** Queues the resource to be stopped or demoted, starting from the first step. */
     void wait(boolean demote) {
         stage = Stage.WAITING;
         demoting = demote;

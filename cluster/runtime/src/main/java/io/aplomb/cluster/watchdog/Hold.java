@@ -7,18 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Something that this machine has only while its lease is good, and how to be rid of it. It is
- * given to the guard before it is started, and taken back once it is stopped.
- *
- * @param id by which it is known
- * @param needs ids of holds that stop after this one: usually what was started before it
- * @param removals addresses and routes that go first of all, whatever else is slow
- * @param stop ways to stop it, tried in order until one succeeds; empty where the removals are all
- * @param demote ways to demote it, likewise; empty where it is not promoted
- * @param processes what is killed when there is no more time for stopping in order; empty where
- *     nothing runs
- */
+/** Immutable description of a resource that this node may run only while its lease is valid, and of how to stop it. It is registered with the watchdog before it starts and unregistered after it stops. @param id its unique ID @param needs the IDs of the resources that must stop after this one, usually those started before it @param removals the addresses and routes to remove first, regardless of how long other steps take @param stop the ways to stop it, tried in order until one succeeds; empty if the removals suffice @param demote the ways to demote it, tried likewise; empty if it is not promoted @param processes the processes to kill when the time for a graceful stop has run out; empty if there are none */
 public record Hold(
         String id,
         Set<String> needs,
@@ -28,9 +17,9 @@ public record Hold(
         List<Step.Target> processes) {
 
     public Hold {
-        Check.argument(!id.isEmpty(), "a hold has an id");
+        Check.argument(!id.isEmpty(), "the id must not be empty");
         Check.argument(
-                !removals.isEmpty() || !stop.isEmpty(), "nothing says how to be rid of " + id);
+                !removals.isEmpty() || !stop.isEmpty(), "no removals or stop steps for " + id);
         needs = Set.copyOf(new HashSet<>(needs));
         removals = List.copyOf(removals);
         stop = List.copyOf(stop);
@@ -38,7 +27,7 @@ public record Hold(
         processes = List.copyOf(processes);
     }
 
-    /** Something that no process belongs to. */
+    /** Creates a resource that has no processes. */
     public Hold(
             String id,
             Set<String> needs,
@@ -48,19 +37,15 @@ public record Hold(
         this(id, needs, removals, stop, demote, List.of());
     }
 
-    /** The same, which needs others. */
+    /** Returns a copy with different dependencies. */
     public Hold needing(Set<String> others) {
         return new Hold(id, others, removals, stop, demote, processes);
     }
 
-    /** What is taken out of the kernel at once. */
+    /** A kernel object that is removed immediately. */
     public sealed interface Removal {}
 
-    /**
-     * An address, whatever the length of its prefix.
-     *
-     * @param device on which; empty for any
-     */
+    /** An IP address with any prefix length. @param device the interface, or empty for any */
     public record Address(IpAddress ip, String device) implements Removal {}
 
     /** A route. */

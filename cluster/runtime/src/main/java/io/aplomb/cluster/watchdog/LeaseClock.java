@@ -1,25 +1,12 @@
 package io.aplomb.cluster.watchdog;
 
-/**
- * Brings the daemon's deadlines, by the clock that stands still while the machine sleeps
- * (CLOCK_MONOTONIC), to the one that goes on (CLOCK_BOOTTIME): the rest of the cluster did not
- * wait.
- *
- * <p>A deadline that arrives after a sleep may have been reckoned before it. So each is taken by
- * the difference of the clocks as it was when the one before arrived: a first one after a sleep
- * counts too short, the next one is right.
- */
+/** Converts the daemon's deadlines from CLOCK_MONOTONIC, which stops during system suspend, to CLOCK_BOOTTIME, which keeps running just as the rest of the cluster does. <p>A deadline that arrives after a suspend may have been computed before it. Each deadline is therefore converted with the clock offset that applied when the previous one arrived. The first deadline after a suspend is too early, and the next one is correct. */
 final class LeaseClock {
 
     private boolean known;
     private long differenceNs;
 
-    /**
-     * A deadline that has just arrived.
-     *
-     * @param bootNs the clock that goes on, read before the other
-     * @param monotonicNs the clock that stands still
-     */
+    /** Converts a deadline that has just arrived. @param bootNs the current CLOCK_BOOTTIME, read before the other clock @param monotonicNs the current CLOCK_MONOTONIC */
     long deadline(long byMonotonicNs, long bootNs, long monotonicNs) {
         long now = bootNs - monotonicNs;
         long used = known ? Math.min(differenceNs, now) : now;

@@ -8,15 +8,12 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/**
- * A line of the protocol: a verb and words {@code key=value}, where octets that could be mistaken
- * are written {@code %XX}. Lines are of our own program: one that cannot be read is a bug.
- */
+/** One line of the watchdog protocol: a verb followed by {@code key=value} fields, with special bytes escaped as {@code %XX}. Both ends are this program, so a malformed line indicates a bug. */
 record Line(String verb, List<Word> words) {
 
     private static final String PLAIN = "-_./:,+@~";
 
-    /** One word. */
+    /** One key-value field. */
     record Word(String key, String value) {
         int number() {
             return Integer.parseInt(value);
@@ -31,7 +28,7 @@ record Line(String verb, List<Word> words) {
         words = List.copyOf(words);
     }
 
-    /** Makes a line, word by word. */
+    /** Builds a line field by field. */
     static final class Builder {
         private final String verb;
         private final List<Word> words = new ArrayList<>();
@@ -50,7 +47,7 @@ record Line(String verb, List<Word> words) {
         }
     }
 
-    /** The words in order, one key after the other as they are expected. */
+    /** Reads the fields of a line in order. */
     static final class Reader {
         private final Iterator<Word> words;
 
@@ -66,14 +63,14 @@ record Line(String verb, List<Word> words) {
             return words.next();
         }
 
-        /** The next, which has to be of that key. */
+        /** Returns the next field, which must have the given key. */
         Word next(String key) {
             if (!words.hasNext()) {
-                throw new IllegalArgumentException("no " + key);
+                throw new IllegalArgumentException("missing field " + key);
             }
             Word word = words.next();
             if (!word.key.equals(key)) {
-                throw new IllegalArgumentException(word.key + " where " + key + " is expected");
+                throw new IllegalArgumentException(word.key + " found where " + key + " is expected");
             }
             return word;
         }
@@ -93,7 +90,7 @@ record Line(String verb, List<Word> words) {
         return new Line(parts[0], words);
     }
 
-    /** Without its end. */
+    /** Returns the encoded line without a line terminator. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(verb);
@@ -129,7 +126,7 @@ record Line(String verb, List<Word> words) {
             char c = escaped.charAt(i);
             if (c == '%') {
                 if (i + 2 >= escaped.length()) {
-                    throw new IllegalArgumentException("cut off: " + escaped);
+                    throw new IllegalArgumentException("truncated escape: " + escaped);
                 }
                 octets.put((byte) Integer.parseInt(escaped, i + 1, i + 3, 16));
                 i += 2;

@@ -4,19 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts what comes through a pipe into lines. */
+/** Splits the data read from a pipe into lines. */
 final class LineBuffer {
 
-    /** A recipe with the environment of an agent has a few thousand octets. */
+    /** Maximum line length. A resource with an agent's environment takes a few thousand bytes. */
     private static final int LIMIT = 1 << 20;
 
     private final StringBuilder rest = new StringBuilder();
 
-    /**
-     * The lines that these octets complete, without their ends.
-     *
-     * @throws IllegalStateException for a line without end: what sends it is no program of ours
-     */
+    /** Appends data and returns the lines that it completes, without terminators. @throws IllegalStateException if a line exceeds the limit, which means that the sender is not this program */
     List<String> add(byte[] octets) {
         rest.append(new String(octets, StandardCharsets.ISO_8859_1));
         List<String> lines = new ArrayList<>();
@@ -27,7 +23,7 @@ final class LineBuffer {
         }
         rest.delete(0, start);
         if (rest.length() > LIMIT) {
-            throw new IllegalStateException("a line of more than " + LIMIT + " octets");
+            throw new IllegalStateException("a line of more than " + LIMIT + " bytes");
         }
         return lines;
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Orders as lines. What one writes the other reads. */
+/** Encodes and decodes watchdog commands as protocol lines. */
 final class OrderText {
 
     private static final String CONFIGURE = "configure";
@@ -48,11 +48,7 @@ final class OrderText {
         };
     }
 
-    /**
-     * Reads one.
-     *
-     * @throws IllegalArgumentException for what is none
-     */
+    /** Decodes a command. @throws IllegalArgumentException if the line is malformed */
     static GuardOrder read(String text) {
         Line line = Line.parse(text);
         Line.Reader words = new Line.Reader(line);
@@ -68,7 +64,7 @@ final class OrderText {
             case MARK -> new GuardOrder.Mark(words.next("number").longNumber());
             case STOP_ALL -> new GuardOrder.StopAll();
             case DONE -> new GuardOrder.Done();
-            default -> throw new IllegalArgumentException("no order: " + line.verb());
+            default -> throw new IllegalArgumentException("unknown command: " + line.verb());
         };
     }
 
@@ -85,9 +81,9 @@ final class OrderText {
         for (SelfFence way : settings.selfFence()) {
             switch (way) {
                 case SelfFence.MagicKey(char key) -> line.add("key", key);
-                case SelfFence.Program(List<String> words) -> {
-                    line.add("program", words.size());
-                    words.forEach(word -> line.add("arg", word));
+                case SelfFence.Program(List<String> arguments) -> {
+line.add("program", arguments.size());
+arguments.forEach(argument -> line.add("arg", argument));
                 }
             }
         }
@@ -148,12 +144,10 @@ final class OrderText {
 
     private static void step(String what, Step step, Line.Builder line) {
         switch (step) {
-            case Step.Command(
-                            List<String> words,
-                            Map<String, String> environment,
+            case Step.Command(List<String> arguments, Map<String, String> environment,
                             long limitMs) -> {
-                line.add(what, "command").add("limit", limitMs).add("words", words.size());
-                words.forEach(word -> line.add("arg", word));
+                line.add(what, "command").add("limit", limitMs).add("words", arguments.size());
+arguments.forEach(argument -> line.add("arg", argument));
                 line.add("variables", environment.size());
                 environment.forEach((name, value) -> line.add("name", name).add("value", value));
             }
@@ -236,7 +230,7 @@ final class OrderText {
     private static RouteKey route(String destination, Line.Reader words) {
         IpNetwork network = IpNetwork.parse(destination);
         if (network == null) {
-            throw new IllegalArgumentException("no network: " + destination);
+            throw new IllegalArgumentException("invalid network: " + destination);
         }
         int kind = words.next("kind").number();
         long table = words.next("table").longNumber();
@@ -248,7 +242,7 @@ final class OrderText {
     private static IpAddress address(String text) {
         IpAddress ip = IpAddress.parse(text);
         if (ip == null) {
-            throw new IllegalArgumentException("no address: " + text);
+            throw new IllegalArgumentException("invalid address: " + text);
         }
         return ip;
     }

@@ -10,16 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Everything that a lapse needs, done once before: so the classes are in memory when the disk
- * hangs, and the first time is not the slow one.
- */
+/** Warms up the code that handles an expired lease by running it once at startup. The classes are then in memory even if the disk hangs, and the first real use is fast. */
 final class Rehearsal {
 
     private static final long LIMIT_MS = 5_000;
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** Nobody has it: for documentation (RFC 5737). */
+    /** An unused address from a documentation range (RFC 5737). */
     private static final String NOBODYS = "192.0.2.255";
 
     private static final int ENOUGH = 20;
@@ -34,12 +31,12 @@ final class Rehearsal {
         Step kill = new Step.Kill(new Step.PidFile("/nonexistent/pid"), 1, LIMIT_MS);
         Hold hold =
                 new Hold(
-                        "rehearsal",
+                        "warmup",
                         Set.of(),
                         List.of(address),
                         List.of(command, kill),
                         List.of(),
-                        List.of(new Step.Marked("rehearsal=", "of=nobody")));
+                        List.of(new Step.Marked("warmup=", "of=nothing")));
         for (int i = 0; i < ENOUGH; i++) {
             decide(hold);
             removals.remove(hold.removals());

@@ -8,7 +8,7 @@ import io.aplomb.linux.netlink.Routes;
 import java.io.Closeable;
 import java.util.List;
 
-/** Takes addresses and routes out of the kernel, without starting a process. For one thread. */
+/** Removes addresses and routes from the kernel without starting a process. Not thread-safe. */
 final class Removals implements Closeable {
 
     private final Network network;
@@ -23,11 +23,7 @@ final class Removals implements Closeable {
         return new Removals(Network.open(), Routes.open());
     }
 
-    /**
-     * Removes all of these; what is gone already is well.
-     *
-     * @throws SystemCallException EPERM without CAP_NET_ADMIN; the others are removed all the same
-     */
+    /** Removes all the given addresses and routes. Those that are already absent are ignored. @throws SystemCallException the first failure, such as EPERM without CAP_NET_ADMIN; the other removals are still attempted */
     void remove(List<Hold.Removal> removals) throws SystemCallException {
         SystemCallException first = null;
         for (Hold.Removal removal : removals) {

@@ -3,7 +3,7 @@ package io.aplomb.cluster.watchdog;
 import io.aplomb.cluster.controller.LapsePolicy;
 import java.util.Locale;
 
-/** Reports as lines. What one writes the other reads. */
+/** Encodes and decodes watchdog reports as protocol lines. */
 final class ReportText {
 
     private ReportText() {}
@@ -40,11 +40,7 @@ final class ReportText {
         };
     }
 
-    /**
-     * Reads one.
-     *
-     * @throws IllegalArgumentException for what is none
-     */
+    /** Decodes a report. @throws IllegalArgumentException if the line is malformed */
     static GuardReport read(String text) {
         Line line = Line.parse(text);
         Line.Reader words = new Line.Reader(line);
@@ -73,7 +69,7 @@ final class ReportText {
             case "remark" -> new GuardReport.Remark(words.next("text").value());
             case "died" ->
                     new GuardReport.Died(words.next("pid").number(), words.next("how").value());
-            default -> throw new IllegalArgumentException("no report: " + line.verb());
+            default -> throw new IllegalArgumentException("unknown report: " + line.verb());
         };
     }
 }

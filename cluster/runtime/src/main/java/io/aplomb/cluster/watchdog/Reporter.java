@@ -7,13 +7,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Tells the daemon, or its diary when that is gone, on a thread of its own: a daemon or a disk that
- * hangs must not make the guard wait. What it has no room for is forgotten.
- */
+/** Sends reports to the daemon, or to the report log once the daemon is gone. It uses its own thread, so that a hung daemon or disk cannot block the watchdog. Reports are dropped when the queue is full. */
 final class Reporter {
 
-    /** More than a daemon that lives ever leaves unread: it reads at once. */
+    /** Queue capacity. A live daemon reads immediately and never falls this far behind. */
     private static final int ROOM = 10_000;
 
     private static final String END = "";
@@ -29,7 +26,7 @@ final class Reporter {
         boolean _ = lines.offer(ReportText.write(report));
     }
 
-    /** Waits that long at most until all is told. */
+    /** Waits, with a timeout, until all reports have been written. */
     void close(long patienceMs) throws InterruptedException {
         if (lines.offer(END, patienceMs, TimeUnit.MILLISECONDS)) {
             thread.join(patienceMs);

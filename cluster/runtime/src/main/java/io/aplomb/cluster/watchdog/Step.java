@@ -6,65 +6,40 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One way to stop a resource. */
+/** One way for the lease watchdog to stop or demote a resource. */
 public sealed interface Step {
 
-    /** Milliseconds after which it has failed. */
+    /** Returns the time after which the step counts as failed. */
     long limitMs();
 
-    /**
-     * Runs a program, an agent's {@code stop} for instance; exit status 0 is success. One that is
-     * not done in time is killed with all it started.
-     *
-     * @param words program and arguments
-     * @param environment all of it: nothing is taken over
-     */
+    /** Runs a program, such as an agent's {@code stop} action. Exit status 0 means success. On timeout, the program and its descendants are killed. @param words the program and its arguments @param environment the complete environment; nothing is inherited */
     record Command(List<String> words, Map<String, String> environment, long limitMs)
             implements Step {
         public Command {
-            Check.argument(!words.isEmpty(), "a command has a program");
+            Check.argument(!words.isEmpty(), "the command must not be empty");
             words = List.copyOf(words);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         }
     }
 
-    /**
-     * Ends processes: SIGTERM, then SIGKILL.
-     *
-     * @param graceMs between the two; 0 for SIGKILL at once
-     */
+    /** Terminates processes with SIGTERM followed by SIGKILL. @param graceMs the time between the two signals, or 0 to send SIGKILL immediately */
     record Kill(Target target, long graceMs, long limitMs) implements Step {}
 
-    /** Which processes. */
+    /** A set of processes to signal. */
     sealed interface Target {}
 
-    /**
-     * A process group, while its leader started then, or is gone and leaves others.
-     *
-     * @param startTicks {@link io.aplomb.linux.ProcessStatus#startTicks} of the leader
-     */
+    /** A process group. It matches if its leader has the given start time, or if the leader has exited and members remain. @param startTicks the leader's {@link io.aplomb.linux.ProcessStatus#startTicks} */
     record Group(int leader, long startTicks) implements Target {}
 
-    /** All of a session, likewise. */
+    /** All processes of a session, matched in the same way as a {@link Group}. */
     record Session(int leader, long startTicks) implements Target {}
 
-    /**
-     * All of a control group (version 2).
-     *
-     * @param path below {@code /sys/fs/cgroup}, absolute
-     */
+    /** All processes of a version 2 control group. @param path an absolute path below {@code /sys/fs/cgroup} */
     record ControlGroup(String path) implements Target {}
 
-    /**
-     * All whose environment has both entries, and all that those started, whatever became of their
-     * own environment.
-     */
+    /** All processes whose environment contains both entries, and their descendants regardless of environment. */
     record Marked(String first, String second) implements Target {}
 
-    /**
-     * The process whose number is in a file; no file, no process.
-     *
-     * @param path absolute
-     */
+    /** The process named in a PID file, or none if the file does not exist. @param path an absolute path */
     record PidFile(String path) implements Target {}
 }

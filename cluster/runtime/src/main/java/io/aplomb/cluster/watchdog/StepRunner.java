@@ -18,13 +18,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
-/**
- * Runs steps: starts programs and sees how they end, kills processes and sees that they are gone.
- * Nothing here waits. For one thread.
- */
+/** Runs stop steps without blocking: it starts programs and collects their exit status, and kills processes and verifies that they are gone. Not thread-safe. */
 final class StepRunner implements Closeable {
 
-    /** Processes that are not ours do not say that they end: they are looked at so often. */
+    /** Polling interval for processes that are not our children, whose exit is not signalled. */
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int SIGKILL = 9;
@@ -35,20 +32,20 @@ final class StepRunner implements Closeable {
 
     private final int nullFd;
 
-    /** By their descriptors; those whose run was aborted stay until the kernel has them. */
+    /** Running children by descriptor. Those of aborted runs stay until they have been reaped. */
     private final Map<Integer, Child> children = new LinkedHashMap<>();
 
     private final Map<Long, Killing> killings = new LinkedHashMap<>();
 
-    /** Told at the next {@link #collect}. */
+    /** Events to return from the next {@link #collect}. */
     private final List<GuardEvent> known = new ArrayList<>();
 
     private long lookNs = Long.MAX_VALUE;
 
-    /** A program that runs. */
+    /** A running program. */
     private record Child(long run, ProcessDescriptor process, IntFunction<GuardEvent> ended) {}
 
-    /** Processes that are to go. */
+    /** A kill step in progress. */
     private record Killing(Step.Target target, long killFromNs, IntFunction<GuardEvent> ended) {}
 
     private StepRunner(int nullFd) {
@@ -59,12 +56,7 @@ final class StepRunner implements Closeable {
         return new StepRunner(Descriptors.openReadWrite("/dev/null"));
     }
 
-    /**
-     * Begins.
-     *
-     * @param run by which it can be aborted
-     * @param ended makes an event of its exit status
-     */
+    /** Starts a step. @param run the ID with which it can be aborted @param ended creates the event for the step's exit status */
     void start(long run, Step step, long nowNs, IntFunction<GuardEvent> ended) {
         switch (step) {
             case Step.Command command -> start(run, command, ended);
@@ -98,7 +90,7 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /** A character for each octet: what the spawning side takes. */
+    /** Encodes text as UTF-8 with one character per byte, which is the form that the spawn call expects. */
     private static String octets(String text) {
         return new String(
                 text.getBytes(java.nio.charset.StandardCharsets.UTF_8),
@@ -119,14 +111,10 @@ final class StepRunner implements Closeable {
         return octets(program);
     }
 
-    /** A process may start others while it is being killed: so often they are looked for. */
+    /** Number of kill passes, because a process may fork while it is being killed. */
     private static final int ROUNDS = 3;
 
-    /**
-     * Kills at once.
-     *
-     * @return false when some could not even be found, or may not be killed
-     */
+    /** Sends SIGKILL to the targets immediately. @return false if some processes could not be looked up or signalled */
     boolean kill(List<Step.Target> targets) {
         try {
             for (int round = 0; round < ROUNDS; round++) {
@@ -140,7 +128,7 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /** Kills what a run started; nothing is told of it any more. */
+    /** Kills the processes that a run started. No event is produced for the run afterwards. */
     void abort(long run) {
         if (killings.remove(run) != null) {
             return;
@@ -154,7 +142,7 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /** A program leads its session; what it started may lead groups of its own. */
+    /** Kills a program's whole session, because its descendants may have created their own process groups. */
     private static void killSession(int leader) {
         try {
             long start = ProcessTable.status(leader).map(ProcessStatus::startTicks).orElse(0L);
@@ -170,27 +158,27 @@ final class StepRunner implements Closeable {
         try {
             boolean _ = Processes.signal(-leader, SIGKILL);
         } catch (SystemCallException refused) {
-            // Another user's: what may not be killed has a time limit all the same.
+            // The group belongs to another user. The step's timeout applies regardless.
             return;
         }
     }
 
-    /** Open for reading and writing, and empty. */
+    /** Returns a read-write descriptor for {@code /dev/null}. */
     int nullFd() {
         return nullFd;
     }
 
-    /** To wait for. */
+    /** Returns the descriptors to poll. */
     List<Integer> descriptors() {
         return List.copyOf(children.keySet());
     }
 
-    /** When to {@link #collect} even if no descriptor has input. */
+    /** Returns when {@link #collect} must be called even if no descriptor is ready. */
     long lookNs() {
         return known.isEmpty() ? lookNs : Long.MIN_VALUE;
     }
 
-    /** What has ended. */
+    /** Returns the events of the steps that have finished. */
     List<GuardEvent> collect(List<Integer> ready, long nowNs) throws SystemCallException {
         for (int fd : ready) {
             Child child = children.remove(fd);
@@ -231,14 +219,14 @@ final class StepRunner implements Closeable {
         lookNs = killings.isEmpty() ? Long.MAX_VALUE : nowNs + LOOK_NS;
     }
 
-    /** One that is stopped could not end by itself. */
+    /** Sends SIGTERM, followed by SIGCONT because a stopped process cannot act on it. */
     private static void ask(Step.Target target) {
         try {
             for (int pid : Victims.of(target)) {
                 boolean _ = Processes.signal(pid, SIGTERM) && Processes.signal(pid, SIGCONT);
             }
         } catch (IOException | RuntimeException unseen) {
-            // Seen again by the look that follows, which tells of it.
+            // The poll that follows hits the same error and reports it.
             return;
         }
     }
@@ -248,7 +236,7 @@ final class StepRunner implements Closeable {
         try {
             Descriptors.close(nullFd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // The descriptor is released even if close(2) fails.
             return;
         }
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The processes that a {@link Step.Target} means, as long as they run. */
+/** Resolves a {@link Step.Target} to the PIDs of its running processes. */
 final class Victims {
 
     private static final String MEMBERS = "cgroup.procs";
@@ -25,7 +25,7 @@ final class Victims {
 
     private Victims() {}
 
-    /** Of several targets: who runs of any of them. */
+    /** Returns the running processes of any of the targets. */
     static Set<Integer> of(List<Step.Target> targets) throws IOException {
         Set<Integer> found = new LinkedHashSet<>();
         List<Step.Marked> marks = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Victims {
         return found;
     }
 
-    /** Who is left; those that ended and were not asked for by their parent do not count. */
+    /** Returns the running processes of a target. Zombies do not count. */
     static List<Integer> of(Step.Target target) throws IOException {
         List<Integer> found =
                 switch (target) {
@@ -58,10 +58,7 @@ final class Victims {
         return found.stream().filter(pid -> pid > INIT && pid != OWN_PID).toList();
     }
 
-    /**
-     * Reads /proc once through, whatever the number of marks. What a marked process started counts,
-     * too: some write over their environment, as PostgreSQL's do.
-     */
+    /** Returns the marked processes in a single scan of /proc. Their descendants are included, because some processes, such as PostgreSQL's, overwrite their environment. */
     private static List<Integer> marked(List<Step.Marked> marks) throws IOException {
         Set<Integer> found = new LinkedHashSet<>();
         Map<Integer, ProcessStatus> all = new LinkedHashMap<>();
@@ -87,17 +84,14 @@ final class Victims {
         return found.stream().filter(pid -> pid > INIT && pid != OWN_PID).toList();
     }
 
-    /** Most often there is nobody, which the kernel says faster than /proc. */
+    /** Returns the members of a process group. It is usually empty, which signal 0 detects faster than a scan of /proc. */
     private static List<Integer> group(int leader, long start) throws SystemCallException {
         return leader > INIT && isStill(leader, start) && Processes.signal(-leader, 0)
                 ? all(status -> status.group() == leader)
                 : List.of();
     }
 
-    /**
-     * The number of a group or session is not given to others while it has members: only a leader
-     * that started at another time shows that these are others.
-     */
+    /** Returns whether the ID still denotes the same group or session. The kernel does not reuse it while members exist, so only a leader with a different start time indicates reuse. */
     private static boolean isStill(int leader, long startTicks) {
         return ProcessTable.status(leader)
                 .map(status -> status.startTicks() == startTicks)
@@ -136,7 +130,7 @@ final class Victims {
         } catch (NoSuchFileException gone) {
             return List.of();
         } catch (NumberFormatException broken) {
-            throw new IOException("no number in " + file, broken);
+            throw new IOException("no valid PID in " + file, broken);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds the watchdog four times in its time limit. For one thread. */
+/** Feeds the hardware watchdog four times per timeout period. Not thread-safe. */
 final class WatchdogFeeder implements Closeable {
 
     private static final int TIMES = 4;
@@ -17,15 +17,12 @@ final class WatchdogFeeder implements Closeable {
     private long intervalNs;
     private long nextNs = Long.MAX_VALUE;
 
-    /** Whether there is one that it feeds. */
+    /** Returns whether a device is open. */
     boolean isOpen() {
         return watchdog != null;
     }
 
-    /**
-     * Opens it, which starts its time; another one that was open is stopped. What hinders that, or
-     * what is odd about it, for people.
-     */
+    /** Opens the device, which starts its timer, after disarming any previous one. Returns an error or warning message, if there is one. */
     Optional<String> open(WatchdogSettings settings, long nowNs) {
         disarm();
         close();
@@ -38,23 +35,19 @@ final class WatchdogFeeder implements Closeable {
             return timeoutS == settings.timeoutS()
                     ? Optional.empty()
                     : Optional.of(
-                            "the watchdog acts after %d s where %d s were asked for"
+                            "the hardware watchdog's timeout is %d s instead of the requested %d s"
                                     .formatted(timeoutS, settings.timeoutS()));
         } catch (SystemCallException refused) {
-            return Optional.of("no watchdog: " + refused.getMessage());
+            return Optional.of("cannot open the hardware watchdog: " + refused.getMessage());
         }
     }
 
-    /** When it is hungry. */
+    /** Returns when the next keepalive is due. */
     long nextNs() {
         return nextNs;
     }
 
-    /**
-     * Feeds it when it is time.
-     *
-     * @param may nothing is fed otherwise: its time goes on
-     */
+    /** Sends a keepalive if one is due. @param may whether feeding is allowed; if not, the timer keeps running */
     Optional<String> feed(boolean may, long nowNs) {
         if (watchdog == null || nowNs < nextNs) {
             return Optional.empty();
@@ -66,23 +59,23 @@ final class WatchdogFeeder implements Closeable {
             }
             return Optional.empty();
         } catch (SystemCallException refused) {
-            return Optional.of("the watchdog was not fed: " + refused.getMessage());
+            return Optional.of("cannot feed the hardware watchdog: " + refused.getMessage());
         }
     }
 
-    /** Stops it, where its driver lets it. */
+    /** Stops the timer, if the driver allows that. */
     void disarm() {
         if (watchdog != null) {
             try {
                 watchdog.disarm();
             } catch (SystemCallException refused) {
-                // It runs on, and resets the machine: the safe side.
+                // The timer keeps running and resets the machine, which is the safe outcome.
                 return;
             }
         }
     }
 
-    /** Closes it; its time goes on unless it was disarmed. */
+    /** Closes the device. The timer keeps running unless it was disarmed. */
     @Override
     public void close() {
         if (watchdog != null) {

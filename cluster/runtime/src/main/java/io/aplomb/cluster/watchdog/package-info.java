@@ -1,14 +1,15 @@
 /**
- * The guard: a small process beside the daemon that stops this machine's resources when its lease
- * lapses or the daemon dies, feeds the watchdog, and resets the machine where stopping fails.
+ * The lease watchdog: a small process beside the daemon that stops this machine's resources when the
+ * lease expires or the daemon dies. It also feeds the hardware watchdog, and resets the machine if
+ * stopping fails.
  *
  * <pre>
- *  daemon                                   guard (a process of its own, in a session of its own)
- *  Guard --GuardOrder, a line each (pipe)-> GuardProcess -> GuardCore (pure) -> Removals, StepRunner, SelfFencer
- *        &lt;-GuardReport, a line each (pipe)-
+ *  daemon                            watchdog (separate process and session)
+ *  LeaseWatchdog --commands (pipe)-> LeaseWatchdogProcess -> LeaseWatchdogCore (pure)
+ *                &lt;--reports (pipe)--                      -> NetworkRemover, StepRunner
  * </pre>
  *
- * docs/safety.md says which guarantees hold, and why.
+ * docs/safety.md explains which guarantees hold and why.
  */
 @NullMarked
 package io.aplomb.cluster.watchdog;

@@ -2,8 +2,8 @@
 <resource-agent name="Filesystem" version="1.0">
   <version>1.1</version>
   <longdesc lang="en">
-Mounts and unmounts by mount(8) and umount(8). Whoever keeps it from being unmounted is asked to end, and killed two
-seconds later. It has the main parameters of ocf:heartbeat:Filesystem.
+Mounts and unmounts a file system with mount(8) and umount(8). Processes that block an unmount receive SIGTERM, and
+SIGKILL two seconds later. Takes the main parameters of ocf:heartbeat:Filesystem.
   </longdesc>
   <shortdesc lang="en">Manages a mounted file system</shortdesc>
   <parameters>
@@ -13,23 +13,23 @@ seconds later. It has the main parameters of ocf:heartbeat:Filesystem.
       <content type="string"/>
     </parameter>
     <parameter name="directory" unique="1" required="1">
-      <longdesc lang="en">Where it is mounted; made if it is not there.</longdesc>
+      <longdesc lang="en">The mount point; created if it does not exist.</longdesc>
       <shortdesc lang="en">Directory</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="fstype" unique="0" required="0">
-      <longdesc lang="en">The kind of file system, such as ext4, xfs, nfs.</longdesc>
+      <longdesc lang="en">The file system type, such as ext4, xfs or nfs.</longdesc>
       <shortdesc lang="en">Type</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="options" unique="0" required="0">
-      <longdesc lang="en">Options of mount(8).</longdesc>
+      <longdesc lang="en">Options for mount(8).</longdesc>
       <shortdesc lang="en">Options</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="force_unmount" unique="0" required="0">
-      <longdesc lang="en">Whether processes that use it are ended at a stop.</longdesc>
-      <shortdesc lang="en">End who uses it</shortdesc>
+      <longdesc lang="en">Whether a stop kills the processes that use the file system.</longdesc>
+      <shortdesc lang="en">Kill processes that use it</shortdesc>
       <content type="string" default="true"/>
     </parameter>
   </parameters>

@@ -2,11 +2,11 @@
 <resource-agent name="IPaddr2" version="1.0">
   <version>1.1</version>
   <longdesc lang="en">
-Puts an address on an interface by netlink, in about a millisecond, and tells the neighbours. It has the parameters
-of ocf:heartbeat:IPaddr2; what of those it does not do (mac, lvs_support, network_namespace, unique_clone_address)
-it refuses.
+Adds an address to an interface through netlink, in about a millisecond, and announces it to the neighbours. Takes the
+parameters of ocf:heartbeat:IPaddr2 and rejects those that it does not support (mac, lvs_support, network_namespace,
+unique_clone_address).
   </longdesc>
-  <shortdesc lang="en">Manages a virtual IPv4 or IPv6 address, without a program</shortdesc>
+  <shortdesc lang="en">Manages a virtual IPv4 or IPv6 address, without an external program</shortdesc>
   <parameters>
     <parameter name="ip" unique="1" required="1">
       <longdesc lang="en">The IPv4 or IPv6 address.</longdesc>
@@ -14,22 +14,22 @@ it refuses.
       <content type="string"/>
     </parameter>
     <parameter name="nic" unique="0" required="0">
-      <longdesc lang="en">The interface; without it, the one that has a network with the address.</longdesc>
+      <longdesc lang="en">The interface. Default: the one whose network contains the address.</longdesc>
       <shortdesc lang="en">Interface</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="cidr_netmask" unique="0" required="0">
-      <longdesc lang="en">Length of the prefix (24) or a dotted netmask; without it, that of the network the address is in.</longdesc>
+      <longdesc lang="en">The prefix length (24) or a dotted netmask. Default: that of the network that contains the address.</longdesc>
       <shortdesc lang="en">Netmask</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="broadcast" unique="0" required="0">
-      <longdesc lang="en">The broadcast address; "-" for none. Without it, the last of the network.</longdesc>
+      <longdesc lang="en">The broadcast address, or "-" for none. Default: the last address of the network.</longdesc>
       <shortdesc lang="en">Broadcast address</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="iflabel" unique="0" required="0">
-      <longdesc lang="en">A label behind the name of the interface, of IPv4 only.</longdesc>
+      <longdesc lang="en">A label that is appended to the interface name. IPv4 only.</longdesc>
       <shortdesc lang="en">Label</shortdesc>
       <content type="string"/>
     </parameter>
@@ -39,22 +39,22 @@ it refuses.
       <content type="integer" default="200"/>
     </parameter>
     <parameter name="arp_count" unique="0" required="0">
-      <longdesc lang="en">How often the neighbours are told; 0 for never.</longdesc>
+      <longdesc lang="en">The number of announcements sent to the neighbours; 0 for none.</longdesc>
       <shortdesc lang="en">Announcements</shortdesc>
       <content type="integer" default="5"/>
     </parameter>
     <parameter name="arp_count_refresh" unique="0" required="0">
-      <longdesc lang="en">Other than 0: the neighbours are told again and again as long as the address is here.</longdesc>
-      <shortdesc lang="en">Announce for ever</shortdesc>
+      <longdesc lang="en">If not 0, the announcements are repeated for as long as the address is on this node.</longdesc>
+      <shortdesc lang="en">Announce indefinitely</shortdesc>
       <content type="integer" default="0"/>
     </parameter>
     <parameter name="noprefixroute" unique="0" required="0">
-      <longdesc lang="en">Whether the kernel is to make no route to the network of the address.</longdesc>
+      <longdesc lang="en">Whether to stop the kernel from adding a route to the network of the address.</longdesc>
       <shortdesc lang="en">No prefix route</shortdesc>
       <content type="string" default="false"/>
     </parameter>
     <parameter name="preferred_lft" unique="0" required="0">
-      <longdesc lang="en">Seconds after which the address is no longer chosen as a source; 0 for never chosen. Of IPv6 only.</longdesc>
+      <longdesc lang="en">Seconds after which the address is no longer chosen as a source address; 0 to never choose it. IPv6 only.</longdesc>
       <shortdesc lang="en">IPv6 preferred lifetime</shortdesc>
       <content type="string" default="forever"/>
     </parameter>

@@ -2,52 +2,53 @@
 <resource-agent name="Process" version="1.0">
   <version>1.1</version>
   <longdesc lang="en">
-Starts a program in a session of its own, watches it, and ends it with all it started. Its death is noticed at once.
+Starts a program in its own session, monitors it, and stops it together with its descendants. Its exit is detected
+immediately.
   </longdesc>
-  <shortdesc lang="en">Manages any program that stays in the foreground</shortdesc>
+  <shortdesc lang="en">Manages any program that runs in the foreground</shortdesc>
   <parameters>
     <parameter name="command" unique="0" required="1">
-      <longdesc lang="en">The program and its arguments. With anything that needs a shell (pipes, variables, redirections) it is run by /bin/sh.</longdesc>
+      <longdesc lang="en">The program and its arguments. A command that uses shell syntax (pipes, variables, redirections) is run by /bin/sh.</longdesc>
       <shortdesc lang="en">Command</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="health" unique="0" required="0">
-      <longdesc lang="en">A command whose exit status 0 means that the program is well. A start waits for it; each monitor asks it.</longdesc>
+      <longdesc lang="en">A command whose exit status 0 means that the program is healthy. A start waits for it to succeed, and every monitor runs it.</longdesc>
       <shortdesc lang="en">Health command</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="user" unique="0" required="0">
-      <longdesc lang="en">The user it runs as; without it, that of the cluster.</longdesc>
+      <longdesc lang="en">The user to run as. Default: the user of the cluster daemon.</longdesc>
       <shortdesc lang="en">User</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="group" unique="0" required="0">
-      <longdesc lang="en">The group it runs as; without it, that of the user.</longdesc>
+      <longdesc lang="en">The group to run as. Default: the primary group of the user.</longdesc>
       <shortdesc lang="en">Group</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="directory" unique="0" required="0">
-      <longdesc lang="en">The directory it works in.</longdesc>
+      <longdesc lang="en">The working directory.</longdesc>
       <shortdesc lang="en">Directory</shortdesc>
       <content type="string" default="/"/>
     </parameter>
     <parameter name="environment" unique="0" required="0">
-      <longdesc lang="en">Variables, NAME=value, separated by blanks; quotes keep blanks in a value.</longdesc>
+      <longdesc lang="en">Environment variables as NAME=value, separated by spaces. Quote a value that contains spaces.</longdesc>
       <shortdesc lang="en">Environment</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="log" unique="0" required="0">
-      <longdesc lang="en">What it prints is added to this file; without it, to agent-logs/RESOURCE.log in the state directory. One longer than 10 MiB at a start is put aside as FILE.1.</longdesc>
+      <longdesc lang="en">The file to which the output is appended. Default: agent-logs/RESOURCE.log in the state directory. A file larger than 10 MiB is renamed to FILE.1 at start.</longdesc>
       <shortdesc lang="en">Log file</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="pidfile" unique="1" required="0">
-      <longdesc lang="en">A file for the number of the process, for others to read.</longdesc>
-      <shortdesc lang="en">Pid file</shortdesc>
+      <longdesc lang="en">A file to which the agent writes the process ID, for other programs to read.</longdesc>
+      <shortdesc lang="en">PID file</shortdesc>
       <content type="string"/>
     </parameter>
     <parameter name="stop_signal" unique="0" required="0">
-      <longdesc lang="en">The signal that asks it to end. After three quarters of the timeout of the stop, all it started is killed.</longdesc>
+      <longdesc lang="en">The signal that asks the program to terminate. After three quarters of the stop timeout, the program and its descendants are killed.</longdesc>
       <shortdesc lang="en">Stop signal</shortdesc>
       <content type="string" default="TERM"/>
     </parameter>

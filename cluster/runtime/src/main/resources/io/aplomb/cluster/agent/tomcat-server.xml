@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Made once by aplomb:Tomcat; yours to change. Address, port and route are the resource's parameters. -->
+<!-- Created once by aplomb:Tomcat; you may edit it. Address, port and route come from the resource's parameters. -->
 <Server port="-1">
     <Listener className="org.apache.catalina.core.JreMemoryLeakPreventionListener"/>
     <Listener className="org.apache.catalina.mbeans.GlobalResourcesLifecycleListener"/>
@@ -14,7 +14,7 @@
                 <Realm className="org.apache.catalina.realm.UserDatabaseRealm" resourceName="UserDatabase"/>
             </Realm>
             <Host name="localhost" appBase="webapps" unpackWARs="true" autoDeploy="false">
-                <!-- Whom a load balancer in a private network speaks for, and whether they came by TLS. -->
+                <!-- Takes the client address and protocol from the headers of a load balancer on a private network. -->
                 <Valve className="org.apache.catalina.valves.RemoteIpValve" protocolHeader="x-forwarded-proto"/>
                 <Valve className="org.apache.catalina.valves.AccessLogValve" directory="logs" prefix="access." suffix=".log" pattern="combined" requestAttributesEnabled="true" maxDays="14"/>
             </Host>

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code aplomb:IPaddr2} against the real kernel. */
+/** Tests {@code aplomb:IPaddr2} against the real kernel. */
 @Timeout(90)
 class AddressAgentTest {
 
@@ -114,7 +114,7 @@ class AddressAgentTest {
                     machine,
                     Map.of("ip", "203.0.113.5"),
                     Ocf.NOT_CONFIGURED,
-                    "no interface has a network with 203.0.113.5; say nic=");
+                    "no interface is on a network that contains 203.0.113.5; specify nic=");
             assertRefused(
                     machine,
                     Map.of("ip", "192.0.2.80", "nic", "eth9"),
@@ -124,18 +124,18 @@ class AddressAgentTest {
                     machine,
                     Map.of("ip", "192.0.2.800"),
                     Ocf.NOT_CONFIGURED,
-                    "192.0.2.800 is no IP address");
+                    "192.0.2.800 is not an IP address");
             assertRefused(machine, Map.of(), Ocf.NOT_CONFIGURED, "parameter ip is missing");
             assertRefused(
                     machine,
                     Map.of("ip", "192.0.2.80", "cidr_netmask", "33"),
                     Ocf.NOT_CONFIGURED,
-                    "cidr_netmask: 33 is no netmask of 192.0.2.80");
+                    "cidr_netmask: 33 is not a valid netmask for 192.0.2.80");
             assertRefused(
                     machine,
                     Map.of("ip", "192.0.2.80", "lvs_support", "true"),
                     Ocf.NOT_CONFIGURED,
-                    "aplomb:IPaddr2 has no lvs_support; ocf:heartbeat:IPaddr2 has");
+                    "aplomb:IPaddr2 does not support lvs_support; use ocf:heartbeat:IPaddr2");
             machine.ip("link set left down");
             assertRefused(
                     machine,
@@ -185,7 +185,7 @@ class AddressAgentTest {
                                 }
                             });
             assertThat(heard).hasSizeGreaterThanOrEqualTo(3);
-            // Of the address, to the address: what RFC 5227 calls an announcement.
+            // Sender and target are both the address, which RFC 5227 calls an announcement.
             assertThat(heard).allMatch(frame -> frame.contains("c0000250ffffffffffffc0000250"));
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** Which agents there are, and what they say of themselves. */
+/** Tests the listing of agents and the retrieval of their metadata. */
 @Timeout(120)
 class AgentLibraryTest {
 
@@ -91,12 +91,12 @@ class AgentLibraryTest {
                 home.resolve("ocf/resource.d/ours/bad"), "#!/bin/sh\necho broken >&2\nexit 4\n");
         AgentLibrary library = new AgentLibrary(places());
         assertThat(library.metadata(new AgentName("ocf", "ours", "bad")).reason())
-                .isEqualTo("it ended with exit code 4: broken");
+                .isEqualTo("the agent exited with code 4: broken");
         assertThat(library.metadata(new AgentName("ocf", "ours", "none")).reason())
                 .isEqualTo("No such file or directory");
         assertThat(library.metadata(new AgentName("ocf", "..", "x")).xml()).isEmpty();
         assertThat(library.metadata(new AgentName("aplomb", null, "None")).reason())
-                .contains("there are [Filesystem, IPaddr2, Process, Tomcat]");
+                .contains("available agents: [Filesystem, IPaddr2, Process, Tomcat]");
         assertThat(library.metadata(new AgentName("lsb", null, "none")).xml()).isEmpty();
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools as agents call them: sh on one side, the node on the other. */
+/** Tests the agent commands end to end, from the shell script to the node. */
 @Timeout(120)
 class AgentSpoolTest {
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The calls that Debian's resource agents make, with the answers of Pacemaker 2.1.5. */
+/** Tests the calls that Debian's resource agents make against the output of Pacemaker 2.1.5. */
 class AgentToolsTest {
 
     private final FakeServices cluster = new FakeServices();

@@ -15,10 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Classes lsb, systemd, service and stonith. There is no systemd on a machine of CI: a script in
- * the place of systemctl keeps the states of units in files, with systemctl's words and exit codes.
- */
+/** Tests the agent classes lsb, systemd, service and stonith. CI machines have no systemd, so a script that keeps unit states in files imitates the output and exit codes of systemctl. */
 @Timeout(120)
 class ClassesTest {
 
@@ -162,7 +159,7 @@ class ClassesTest {
         assertThat(room.run("f", name, "start", parameters).succeeded()).isTrue();
         assertThat(devices.known).containsEntry("f", "fence_dummy {ip=x, pcmk_host_list=a b}");
         assertThat(room.run("f", name, "monitor", parameters).rc()).isZero();
-        assertThat(room.held()).as("nothing for the guard to stop").isEmpty();
+        assertThat(room.held()).as("nothing for the watchdog to stop").isEmpty();
         assertThat(room.run("f", name, "stop", parameters).succeeded()).isTrue();
         assertThat(devices.known).isEmpty();
     }

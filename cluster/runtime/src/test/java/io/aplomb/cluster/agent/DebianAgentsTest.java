@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The resource agents that Debian has (package resource-agents), as they are. */
+/** Tests the unmodified agents of Debian's resource-agents package. */
 @Timeout(180)
 class DebianAgentsTest {
 
@@ -24,7 +24,7 @@ class DebianAgentsTest {
 
     @BeforeEach
     void agents() {
-        var _ = RequiredTool.path("ocf-tester"); // of the same package, and on PATH
+        var _ = RequiredTool.path("ocf-tester"); // from the same package, and on PATH
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** An executor with places of its own, and what it told. */
+/** Test fixture: an executor with its own directories, which records the events that it reports. */
 final class ExecutorRoom implements AutoCloseable {
     static final int PATIENCE_S = 60;
 
@@ -33,10 +33,7 @@ final class ExecutorRoom implements AutoCloseable {
     private int steps;
     private volatile boolean guardHangs;
 
-    /**
-     * @param home where this room keeps all it has
-     * @param ocfRoot with {@code resource.d}
-     */
+    /** Creates a fixture. @param home the directory for all its files @param ocfRoot the directory that contains {@code resource.d} */
     ExecutorRoom(Path home, Path ocfRoot) throws IOException {
         this(home, ocfRoot, new NoDevices());
     }
@@ -77,7 +74,7 @@ final class ExecutorRoom implements AutoCloseable {
                             @Override
                             public void held(Hold hold) {
                                 if (guardHangs) {
-                                    throw new IllegalStateException("the guard hangs");
+                                    throw new IllegalStateException("the watchdog hangs");
                                 }
                                 held.put(hold.id(), hold);
                             }
@@ -102,7 +99,7 @@ final class ExecutorRoom implements AutoCloseable {
                         1);
     }
 
-    /** Writes a program. */
+    /** Writes an executable script. */
     static void program(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
@@ -121,7 +118,7 @@ final class ExecutorRoom implements AutoCloseable {
         return agents;
     }
 
-    /** Whether the guard takes what it is told. */
+    /** Sets whether registration with the watchdog fails. */
     void guardHangs(boolean hangs) {
         guardHangs = hangs;
     }
@@ -130,7 +127,7 @@ final class ExecutorRoom implements AutoCloseable {
         return held;
     }
 
-    /** What is told of a resource that is held. */
+    /** Returns the registration of a held resource. */
     Hold hold(String resource) {
         Hold hold = held.get(resource);
         if (hold == null) {
@@ -139,7 +136,7 @@ final class ExecutorRoom implements AutoCloseable {
         return hold;
     }
 
-    /** The next processes that are watched. */
+    /** Waits for the next set of watched processes. */
     Map.Entry<String, Set<Integer>> followed() throws InterruptedException {
         Map.Entry<String, Set<Integer>> next = followed.poll(PATIENCE_S, SECONDS);
         assertThat(next).as("processes that are watched").isNotNull();
@@ -173,7 +170,7 @@ final class ExecutorRoom implements AutoCloseable {
                         ""));
     }
 
-    /** Orders it and waits for the next result, which has to be of that. */
+    /** Submits an operation and waits for the next result, which must belong to it. */
     OperationResult run(
             String resource, AgentName agent, String operation, Map<String, String> parameters)
             throws InterruptedException {
@@ -183,7 +180,7 @@ final class ExecutorRoom implements AutoCloseable {
         return result;
     }
 
-    /** The next result. */
+    /** Waits for the next result. */
     OperationResult next() throws InterruptedException {
         OperationResult result = results.poll(PATIENCE_S, SECONDS);
         assertThat(result).as("a result").isNotNull();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operations with agents that are programs, of this test's own making. */
+/** Tests the executor with shell agents that the test writes itself. */
 @Timeout(120)
 class ExecutorTest {
 
@@ -89,7 +89,7 @@ class ExecutorTest {
         room.guardHangs(true);
         OperationResult found = room.run("a", TOOL, "monitor", Map.of("rc", "0"));
         assertThat(found.succeeded()).isFalse();
-        assertThat(found.exitReason()).contains("the guard hangs");
+        assertThat(found.exitReason()).contains("the watchdog hangs");
 
         room.guardHangs(false);
         assertThat(room.run("a", TOOL, "monitor", Map.of("rc", "0")).succeeded()).isTrue();
@@ -159,7 +159,7 @@ class ExecutorTest {
         assertThat(result.status()).isEqualTo(Status.TIMEOUT);
         assertThat(result.exitReason()).isEqualTo("Resource agent did not complete within 300ms");
         assertThat(result.executedMs()).isGreaterThanOrEqualTo(300 + OperationSchedule.GRACE_MS);
-        // Whoever was killed takes a moment to die.
+        // A killed process takes a moment to exit.
         for (int pid : MarkedProcesses.of(room.places(), "a").keySet()) {
             Optional<ProcessHandle> dying = ProcessHandle.of(pid);
             if (dying.isPresent()) {
@@ -249,7 +249,7 @@ class ExecutorTest {
         assertThat(dead).containsAll(zombies());
     }
 
-    /** Dead children of this program that nobody has waited for. */
+    /** Returns the unreaped children of this process. */
     private static Set<ProcessStatus> zombies() throws IOException {
         Set<ProcessStatus> dead = new HashSet<>();
         for (int pid : ProcessTable.pids()) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of two nodes that knows what it is told. */
+/** In-memory fake of a two-node cluster. */
 final class FakeServices implements AgentServices {
     final Map<String, String> attributes = new ConcurrentHashMap<>();
     final Map<String, String> options = new ConcurrentHashMap<>();

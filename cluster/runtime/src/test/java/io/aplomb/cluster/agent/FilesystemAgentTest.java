@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code aplomb:Filesystem}, with file systems in memory. */
+/** Tests {@code aplomb:Filesystem} with in-memory file systems. */
 @Timeout(120)
 class FilesystemAgentTest {
 
@@ -101,7 +101,7 @@ class FilesystemAgentTest {
         parameters.put("fstype", "ext4");
         OperationResult result = run("start");
         assertThat(result.rc()).isEqualTo(Ocf.NOT_INSTALLED);
-        assertThat(result.exitReason()).isEqualTo("/dev/no-such-device is not there");
+        assertThat(result.exitReason()).isEqualTo("/dev/no-such-device does not exist");
     }
 
     @Test

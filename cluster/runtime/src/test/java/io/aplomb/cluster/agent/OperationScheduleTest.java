@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** When which operation runs, on a virtual clock. */
+/** Tests the operation schedule on a virtual clock. */
 class OperationScheduleTest {
 
     private static final AgentName AGENT = new AgentName("ocf", "heartbeat", "Dummy");
@@ -66,7 +66,7 @@ class OperationScheduleTest {
         finish(key, AgentAnswer.of(Ocf.SUCCESS));
     }
 
-    /** Takes the effect that begins it. */
+    /** Removes and returns the effect that starts the operation. */
     private long begun(String key) {
         for (ScheduleEffect effect : List.copyOf(effects)) {
             if (effect instanceof ScheduleEffect.Begin(long run, OperationOrder order)
@@ -291,7 +291,7 @@ class OperationScheduleTest {
         effects.addAll(schedule.stimulate("nobody", now()));
     }
 
-    /** A reference model beside it: whatever comes, the rules that matter hold after each step. */
+    /** Checks the invariants against a reference model after each random step. */
     @Test
     void storm_neverRunsTwoOfAResource_norMoreThanTheLimit_andAnswersEachOrder() {
         for (int seed = 0; seed < 200; seed++) {

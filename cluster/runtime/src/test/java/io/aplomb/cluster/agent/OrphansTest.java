@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The dead that nobody else buries. */
+/** Tests the reaping of adopted orphan processes. */
 class OrphansTest {
     private static final String ORPHANS =
             "for i in 1 2 3; do setsid sleep 0.05 >/dev/null 2>&1 & echo $!; done";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code aplomb:Process}. */
+/** Tests {@code aplomb:Process}. */
 @Timeout(120)
 class ProcessAgentTest {
 
@@ -103,7 +103,7 @@ class ProcessAgentTest {
         assertThat(Processes.signal(pid(), ChildProcess.SIGKILL)).isTrue();
         OperationResult failed = room.next();
         assertThat(failed.rc()).isEqualTo(Ocf.NOT_RUNNING);
-        assertThat(failed.exitReason()).isEqualTo("it was ended by signal 9");
+        assertThat(failed.exitReason()).isEqualTo("the process was terminated by signal 9");
     }
 
     @Test
@@ -128,7 +128,7 @@ class ProcessAgentTest {
     void processThatEndsAtOnce_hasNotStarted() throws Exception {
         OperationResult result = run("start", Map.of("command", "sh -c 'echo oops; exit 3'"));
         assertThat(result.rc()).isEqualTo(Ocf.GENERIC_ERROR);
-        assertThat(result.exitReason()).isEqualTo("it ended with exit status 3");
+        assertThat(result.exitReason()).isEqualTo("the process exited with status 3");
         assertThat(Files.readString(room.places().state().resolve("agent-logs/p.log")))
                 .isEqualTo("oops\n");
     }

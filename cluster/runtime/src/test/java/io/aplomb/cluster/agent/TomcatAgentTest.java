@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code aplomb:Tomcat} with the real one, which the build of examples/progres has unpacked. */
+/** Tests {@code aplomb:Tomcat} with the real Tomcat that the build of examples/progres unpacks. */
 @Timeout(300)
 class TomcatAgentTest {
 
@@ -109,7 +109,7 @@ class TomcatAgentTest {
         assertThat(Processes.signal(pid, ChildProcess.SIGKILL)).isTrue();
         OperationResult failed = room.next();
         assertThat(failed.rc()).isEqualTo(Ocf.NOT_RUNNING);
-        assertThat(failed.exitReason()).isEqualTo("it was ended by signal 9");
+        assertThat(failed.exitReason()).isEqualTo("the process was terminated by signal 9");
         assertThat(get(two, "/page.txt").body()).isEqualTo("well\n");
 
         assertThat(room.run("two", NAME, "stop", two).succeeded()).isTrue();
@@ -138,7 +138,7 @@ class TomcatAgentTest {
         one.put("health", "/nowhere");
         OperationResult ill = room.run("one", NAME, "monitor", one);
         assertThat(ill.rc()).isEqualTo(Ocf.GENERIC_ERROR);
-        assertThat(ill.exitReason()).isEqualTo("not healthy: /nowhere answers with status 404");
+        assertThat(ill.exitReason()).isEqualTo("not healthy: /nowhere returned status 404");
         assertThat(room.run("one", NAME, "stop", one).succeeded()).isTrue();
     }
 
@@ -151,11 +151,11 @@ class TomcatAgentTest {
         assertThat(room.run("one", NAME, "start", wrong).rc()).isEqualTo(Ocf.NOT_INSTALLED);
         wrong.put("port", "80a");
         assertThat(room.run("one", NAME, "start", wrong).exitReason())
-                .isEqualTo("port: 80a is no number from 1 to 65535");
+                .isEqualTo("port: 80a is not a number from 1 to 65535");
         wrong.put("port", "8080");
         wrong.put("health", "health");
         assertThat(room.run("one", NAME, "validate-all", wrong).exitReason())
-                .isEqualTo("health: health is no path like /health");
+                .isEqualTo("health: health is not a path such as /health");
     }
 
     @Test

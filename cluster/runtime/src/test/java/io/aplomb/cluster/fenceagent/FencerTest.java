@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Agents that are really run: of the distribution, and some of the test's own. */
+/** Tests the fencer with real agents: the distribution's and some that the test writes. */
 @Timeout(180)
 class FencerTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;
     private static final Duration LIMIT = Duration.ofSeconds(LIMIT_S);
 
-    /** Writes down what it is told, and does as its parameters say. */
+    /** An agent that records its input and behaves as its parameters specify. */
     private static final String AGENT =
             """
             #!/bin/sh
@@ -125,7 +125,7 @@ class FencerTest {
             assertThat(fence(fencer, "n2", "reboot").succeeded()).isTrue();
             FencingRecord unknown = fence(fencer, "n3", "reboot");
             assertThat(unknown.succeeded()).isFalse();
-            assertThat(unknown.detail()).isEqualTo("test: it does not list it");
+            assertThat(unknown.detail()).isEqualTo("test: the node is not in its host list");
             assertThat(calls()).containsExactly("list ", "reboot n2");
         }
     }
@@ -151,7 +151,7 @@ class FencerTest {
             fencer.configure(of(device(parameters)));
             FencingRecord record = fence(fencer, "n1", "off");
             assertThat(record.succeeded()).isFalse();
-            assertThat(record.detail()).isEqualTo("test: off: not done in time");
+            assertThat(record.detail()).isEqualTo("test: off: timed out");
             long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
             var process = ProcessHandle.of(pid);
             if (process.isPresent()) {

@@ -10,7 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
-/** What a listener heard, as lines, in order; and when. */
+/** Link listener that records events as timestamped lines, in order. */
 final class Heard implements LinkListener {
     private static final int LIMIT_S = 60;
 
@@ -24,12 +24,12 @@ final class Heard implements LinkListener {
         events.add(new Event(line, System.nanoTime()));
     }
 
-    /** Waits until a line comes that begins so; forgets all before. */
+    /** Waits for a line with the given prefix, skipping earlier lines. */
     Event await(String prefix) throws InterruptedException {
         return await(line -> line.startsWith(prefix), prefix);
     }
 
-    /** Waits until all of these have come, in whatever order; forgets all before. */
+    /** Waits for all of these lines in any order, skipping others. */
     void awaitAll(String... lines) throws InterruptedException {
         Set<String> missing = new HashSet<>(Set.of(lines));
         while (!missing.isEmpty()) {
@@ -58,7 +58,7 @@ final class Heard implements LinkListener {
         return message;
     }
 
-    /** All lines so far. */
+    /** Returns all lines so far. */
     List<String> lines() {
         List<String> all = new ArrayList<>(passed);
         events.forEach(event -> all.add(event.line()));

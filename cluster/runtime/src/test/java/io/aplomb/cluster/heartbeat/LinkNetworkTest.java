@@ -22,10 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Two machines with two cables, one of IPv4 and one of IPv6. Silence is longer than any pause of a
- * busy machine: what is tested is which cause is found, not how fast.
- */
+/** Tests two machines connected by two cables, one IPv4 and one IPv6. The silence timeout exceeds any pause of a busy machine, because the test checks which cause is detected, not how quickly. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class LinkNetworkTest {
@@ -133,7 +130,7 @@ class LinkNetworkTest {
             assertThat(a.await("down b").line()).isEqualTo("down b SILENCE");
             signal(process, "CONT");
             a.await("up b");
-            // The one that was stopped learns that it was given up.
+            // The suspended node learns that it was declared down.
             assertThat(said.readLine()).startsWith("down a");
             assertThat(said.readLine()).isEqualTo("up a");
             long killedNs = System.nanoTime();

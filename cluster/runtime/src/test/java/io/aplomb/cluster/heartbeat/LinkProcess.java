@@ -9,11 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * The links of a node as a process of its own, which can be killed. Arguments: state directory,
- * port, beat and silence in milliseconds, then for each node its name, identity and addresses.
- * Prints what it hears; ends with its input.
- */
+/** Runs the links of a node in a separate process that can be killed. The arguments are the state directory, the port, the heartbeat interval and silence timeout in milliseconds, and then each node's name, ID and addresses. It prints the events and exits at the end of its input. */
 final class LinkProcess {
     private LinkProcess() {}
 

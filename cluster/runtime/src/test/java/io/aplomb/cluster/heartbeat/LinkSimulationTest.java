@@ -14,12 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Two nodes with two networks through storms of cuts, restarts and stalls, on a virtual clock: the
- * decisions and streams are the real ones, connections are queues. Whatever happens, no message
- * comes twice or after a later one, both ends agree where a stream begins, and when the storm is
- * over both are up.
- */
+/** Simulates two nodes on two networks under random cuts, restarts and stalls, on a virtual clock. The failure detectors and streams are real; connections are queues. The test checks that no message is duplicated or reordered, that both ends agree on where a stream starts, and that both nodes are up once the faults stop. */
 @Execution(ExecutionMode.CONCURRENT)
 class LinkSimulationTest {
     private static final int SEEDS = 150;
@@ -40,10 +35,10 @@ class LinkSimulationTest {
         }
     }
 
-    /** A frame, or null for the end, on its way. */
+    /** A frame in transit, or null for the end of the stream. */
     private record Sent(long atMs, @Nullable Frame frame) {}
 
-    /** A connection: what each end has sent to the other. */
+    /** A connection, with the frames that each end has sent. */
     private static final class Wire {
         private final int link;
         private final List<Deque<Sent>> toEnd = List.of(new ArrayDeque<>(), new ArrayDeque<>());
@@ -122,7 +117,7 @@ class LinkSimulationTest {
                 }
                 case 2, 3 -> {
                     Wire wire = sides[end].wires[random.nextInt(LINKS)];
-                    if (wire != null) { // as something on the way may do
+                    if (wire != null) { // as an intermediate device might
                         wire.toEnd.get(0).add(new Sent(nowMs, null));
                         wire.toEnd.get(1).add(new Sent(nowMs, null));
                     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real links on the loopback interface. Silence is long, for the machine may be busy. */
+/** Tests real links over the loopback interface. The silence timeout is long, because the machine may be busy. */
 @Timeout(180)
 class LinksTest {
     private static final LinkSettings PATIENT =
@@ -33,7 +33,7 @@ class LinksTest {
     private final List<Node> nodes = new ArrayList<>();
 
     private record Node(Peer self, Heard heard, Links links) {
-        /** As others see it. */
+        /** Returns this node as its peers see it. */
         Peer seen() throws Exception {
             return new Peer(self.name(), self.id(), links.report().get(60, SECONDS).listening());
         }
@@ -287,7 +287,7 @@ class LinksTest {
     private static boolean isClosed(Socket socket) {
         try {
             while (socket.getInputStream().read() >= 0) {
-                // an alert of TLS may come before the end
+                // a TLS alert may precede the end of the stream
             }
             return true;
         } catch (java.net.SocketTimeoutException stillOpen) {
@@ -299,7 +299,7 @@ class LinksTest {
 
     private static void sendWhenThereIsRoom(Node from, String to, byte[] message) throws Exception {
         while (!from.links().send(to, message)) {
-            // the report comes from the thread that makes room
+            // the report is produced by the thread that frees queue space
             var _ = from.links().report().get(60, SECONDS);
         }
     }
@@ -310,7 +310,7 @@ class LinksTest {
         return message;
     }
 
-    /** All know all. */
+    /** Makes every node a peer of all the others. */
     private static void acquaint(Node... all) throws Exception {
         for (Node node : all) {
             List<Peer> peers = new ArrayList<>();
@@ -341,7 +341,7 @@ class LinksTest {
         return node;
     }
 
-    /** Any free ports, on an address for each network. */
+    /** Returns one address per network, each with an ephemeral port. */
     private static List<InetSocketAddress> loopback(int networks) throws IOException {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (int network = 1; network <= networks; network++) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A beat is 50 ms, silence 200 ms; times are in milliseconds here. */
+/** Tests the failure detector with a heartbeat interval of 50 and a silence timeout of 200. Times are in milliseconds. */
 class PeerWatchTest {
     private static final long INCARNATION = 7;
 
@@ -248,7 +248,7 @@ class PeerWatchTest {
         assertThat(comeUp()).isZero();
     }
 
-    /** How long it takes with a beat each 10 ms. */
+    /** Returns how long the node takes to come up with a heartbeat every 10 ms. */
     private long comeUp() {
         long began = nowMs;
         on(new PeerInput.Connected(0, INCARNATION, 0));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Frames, and messages cut into them. */
+/** Tests frame encoding and the chunking of messages. */
 class StreamsTest {
     private static final int LIMIT = 100_000;
 
@@ -72,7 +72,7 @@ class StreamsTest {
                     assertThat(buffer.remaining()).isLessThan(octets.length);
                 }
             } catch (LinkProtocolException refused) {
-                assertThat(refused).hasMessageMatching("(a frame of type|version) .*");
+                assertThat(refused).hasMessageMatching("(invalid frame of type|invalid hello: protocol version) .*");
             }
         }
     }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Machines that get to know each other, on the loopback interface. */
+/** Tests authentication between machines over the loopback interface. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class EnrolTest {
@@ -139,7 +139,7 @@ class EnrolTest {
                         tokens("other", Map.of("APLOMB_TOKEN", "a word")),
                         EnrolTest::status);
         assertThatThrownBy(() -> one.connect("two", impostor.address()))
-                .hasMessageContaining("another certificate");
+                .hasMessageContaining("a different certificate");
     }
 
     @Test
@@ -154,7 +154,8 @@ class EnrolTest {
         }
         assertThat(new KnownHosts(folder.resolve("one")).all()).isEmpty();
         assertThat(new KnownHosts(folder.resolve("two")).all()).isEmpty();
-        client("one").authenticate("two", two.address(), token).close(); // it was not used up
+        // the token was not consumed
+        client("one").authenticate("two", two.address(), token).close();
     }
 
     @Test
@@ -164,7 +165,7 @@ class EnrolTest {
         String token = tokens.make(HOUR);
         now = now.plus(HOUR);
         assertThatThrownBy(() -> client("one").authenticate("two", two.address(), token))
-                .hasMessageContaining("too old");
+                .hasMessageContaining("expired");
     }
 
     @Test
@@ -227,7 +228,7 @@ class EnrolTest {
         }
     }
 
-    /** What a machine does that becomes a node. */
+    /** Handler of a machine that is becoming a node. */
     private static final class NewMachine implements EnrolHandler {
         private final KeyPair pair = Keys.generate();
         private final BlockingQueue<ClusterIdentity> identities;
@@ -351,7 +352,7 @@ class EnrolTest {
     private static boolean drained(Socket socket) {
         try (InputStream in = socket.getInputStream()) {
             while (in.read() >= 0) {
-                // an alert of TLS may come before the end
+                // a TLS alert may precede the end of the stream
             }
             return true;
         } catch (java.net.SocketTimeoutException stillOpen) {
@@ -394,7 +395,7 @@ class EnrolTest {
         return server;
     }
 
-    /** Ends TLS on both sides and hands on what is said. */
+    /** Terminates TLS on both sides and relays the data. */
     private static final class MachineInTheMiddle implements AutoCloseable {
         private final ServerSocket listening =
                 new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What agents ask and set, on the real state machine. */
+/** Tests agents' queries and updates against the real state machine. */
 @Timeout(90)
 class AgentQuestionsTest {
 
@@ -158,7 +158,7 @@ class AgentQuestionsTest {
         return state.with(changed);
     }
 
-    /** A cluster that agrees with itself. */
+    /** A fake node that commits every command immediately. */
     private static final class OneNode implements ClusterNode {
         private final BlockingQueue<Command> commands = new LinkedBlockingQueue<>();
         private volatile ClusterState state =

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class ControlLoopTest {
-    /** What ended the loop of a node that looks like this. */
+    /** Returns the error that terminates a loop with the given polling function. */
     private static Throwable defect(Supplier<List<Input>> look) throws Exception {
         CompletableFuture<Throwable> defect = new CompletableFuture<>();
         Controller controller = new Controller("n1", "1", Map.of(), System.nanoTime());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the cluster's configuration to an agent that is run. */
+/** Tests the path from the cluster configuration to a running fence agent. */
 @Timeout(180)
 class DeviceFencingTest {
     private static final int LIMIT_S = 60;

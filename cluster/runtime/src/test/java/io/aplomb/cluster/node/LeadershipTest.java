@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a controller is told when it believes what is not so. */
+/** Tests the corrections that a controller receives when its view of the leader is wrong. */
 class LeadershipTest {
     private static StoreStatus store(Role role, long term, @Nullable String leader) {
         return new StoreStatus(

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a process that starts knows of the voices of the one before. */
+/** Tests what a restarted process knows about the lease grants of its predecessor. */
 class LeaseFileTest {
     private static final long S = 1_000_000_000L;
 

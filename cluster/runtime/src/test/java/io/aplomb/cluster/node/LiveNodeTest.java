@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes, on loopback addresses. */
+/** Tests real nodes on loopback addresses. */
 class LiveNodeTest {
     @TempDir Path directory;
 
@@ -49,9 +49,7 @@ class LiveNodeTest {
         return nodes;
     }
 
-    /**
-     * @param certified when their certificates were made
-     */
+    /** Sets up the nodes. @param certified the time at which their certificates were issued */
     private List<Member> setUp(int count, Instant certified) throws Exception {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
@@ -161,7 +159,8 @@ class LiveNodeTest {
         ClusterState before = settled(nodes.getFirst());
         Reply _ = set(nodes.getFirst(), before, Map.of("stonith-enabled", "false"));
         for (ClusterNode node : nodes.reversed()) {
-            // in order or not, without a majority: a cluster that fell apart
+            // Without a majority the stop may not be graceful, as in a cluster that has fallen
+            // apart.
             boolean _ = node.stop(Duration.ofSeconds(2));
         }
         LiveNodes machines = new LiveNodes(NodeSettings.usual(Path.of("aplomb")));
@@ -247,7 +246,7 @@ class LiveNodeTest {
         Store.wipe(store);
 
         assertThatThrownBy(() -> start("node1"))
-                .hasMessageContaining("it must not vote")
+                .hasMessageContaining("must not vote")
                 .hasMessageContaining("cluster node remove node1");
     }
 
@@ -259,7 +258,7 @@ class LiveNodeTest {
         boolean _ = nodes.getLast().stop(Duration.ofSeconds(2));
         await(survivor, now -> now.membership().generation() > 1 && now.isUp("node1"));
         assertThat(survivor.stop(Duration.ofSeconds(60))).isTrue();
-        // as if its process had ended between the store's new generation and this file
+        // Simulate a crash between the store's new generation and the update of this file.
         new NodeFiles(directory.resolve("node1")).write(both);
 
         ClusterNode node = start("node1");
@@ -336,7 +335,7 @@ class LiveNodeTest {
         return new Membership(of.cluster(), of.id(), of.generation(), members);
     }
 
-    /** These besides those that were there before. */
+    /** Sets these properties in addition to the existing ones. */
     private static Reply set(ClusterNode node, ClusterState before, Map<String, String> properties)
             throws Exception {
         Element configuration = before.configuration();
@@ -367,7 +366,7 @@ class LiveNodeTest {
                 .get(60, TimeUnit.SECONDS);
     }
 
-    /** Each look waits for the store. */
+    /** Waits for a condition. Each check waits for the store. */
     private static void await(ClusterNode node, Predicate<ClusterState> wanted) throws Exception {
         long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!wanted.test(settled(node))) {
@@ -386,7 +385,7 @@ class LiveNodeTest {
         return story.toString();
     }
 
-    /** A store that is made anew refuses at once, and for a moment only. */
+    /** Returns the current state, retrying because a store that is being rebuilt briefly refuses requests. */
     private static ClusterState settled(ClusterNode node) throws Exception {
         long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(100);
         while (true) {

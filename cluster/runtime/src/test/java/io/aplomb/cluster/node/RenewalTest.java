@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A certificate is another one long before its end, for the same key. */
+/** Tests that a certificate is renewed for the same key long before it expires. */
 class RenewalTest {
     private static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
     private static final Duration YEAR = Duration.ofDays(365);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** Tests the detection of nodes that send heartbeats but do not replicate. */
 class StoreWatchTest {
     private static final Input LOST = new Input.PeerDown("n2", Input.Loss.SILENCE);
 
@@ -36,7 +37,7 @@ class StoreWatchTest {
         assertThat(look(0, 5, true)).isEmpty();
         assertThat(look(30, 14_000, true)).isEmpty();
         assertThat(look(32, 16_000, true)).containsExactly(LOST);
-        // once more: the links may have said otherwise since
+        // Reported again, because the links may have reported the node as up in the meantime.
         assertThat(look(33, 17_000, true)).containsExactly(LOST);
         assertThat(look(34, 5, true)).containsExactly(new Input.PeerUp("n2"));
         assertThat(look(35, 5, true)).isEmpty();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Alerts by mail, in a conversation with a server. */
+/** Tests email alerts against an SMTP server. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class MailAlertsTest {
@@ -56,11 +56,11 @@ class MailAlertsTest {
                             "X-Aplomb-Status: alarm",
                             "X-Aplomb-Incident: 4711-2",
                             "References: <incident-4711-2@aplomb.invalid>",
-                            "Incident 2. Cluster shop, told by n1.");
+                            "Incident 2. Cluster shop, reported by n1.");
             cluster.up("n3");
             assertThat(server.next())
                     .contains("X-Aplomb-Status: recovered")
-                    .anyMatch(line -> line.contains("  node n3 is there again, after "));
+                    .anyMatch(line -> line.contains("  node n3 is back online, after "));
             cluster.awaitTold("a/r");
             assertThat(server.isEmpty()).isTrue();
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real scripts. */
+/** Tests alerts with real scripts. */
 @Timeout(120)
 class ScriptAlertsTest {
     private static final Path SAMPLE = Path.of("/usr/share/pacemaker/alerts/alert_file.sh.sample");

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster that agrees with itself, and the alerts of the node that leads it. */
+/** Test fixture: an in-memory cluster that commits every command immediately, with the alert service of its leader. */
 final class ToldCluster implements AutoCloseable {
     private static final long PATIENCE_S = 60;
     private static final Duration PAUSE = Duration.ofMillis(10);
@@ -39,7 +39,7 @@ final class ToldCluster implements AutoCloseable {
     private Alerts alerts;
     private int call;
 
-    /** Somebody who waits until everything up to a number was told. */
+    /** A thread waiting until all alerts up to a number have been delivered. */
     private record Waiter(String key, long number, CountDownLatch done) {}
 
     ToldCluster(Element... all) {
@@ -54,7 +54,7 @@ final class ToldCluster implements AutoCloseable {
         return new Member(name, number, "u", Member.Kind.VOTER, List.of("10.0.0.1"), 1, 2);
     }
 
-    /** As whom the tests run: what they write is theirs. */
+    /** Creates the alert service. Scripts run as the current user, so that the test owns their output files. */
     private Alerts lead() {
         return new Alerts("n1", this::submit, new ScriptCourier(Optional.empty()), List.of(PAUSE));
     }
@@ -99,7 +99,7 @@ final class ToldCluster implements AutoCloseable {
         apply(new Command.NodeUp(node, node + "-1", Map.of(), 1_795_298_000_000L));
     }
 
-    /** The same, for one that more happens to. */
+    /** Brings a node up and returns its name, for use in a further call. */
     String upAnd(String node) {
         up(node);
         return node;
@@ -137,7 +137,7 @@ final class ToldCluster implements AutoCloseable {
                         1_795_298_219_000L));
     }
 
-    /** Waits until it is agreed on that all up to now was told to a recipient. */
+    /** Waits until the delivery of all alerts so far to a recipient has been committed. */
     void awaitTold(String key) throws InterruptedException {
         Waiter waiter;
         synchronized (this) {
@@ -148,11 +148,11 @@ final class ToldCluster implements AutoCloseable {
             }
         }
         assertThat(waiter.done().await(PATIENCE_S, TimeUnit.SECONDS))
-                .as("%s was told up to %d", key, waiter.number())
+                .as("alerts to %s were delivered up to %d", key, waiter.number())
                 .isTrue();
     }
 
-    /** Another node leads. */
+    /** Simulates a change of leader. */
     synchronized void change() {
         alerts.look(state, false);
         alerts.close();

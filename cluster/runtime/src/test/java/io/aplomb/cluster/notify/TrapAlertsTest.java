@@ -42,7 +42,7 @@ import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
-/** Alerts as traps, and what a receiver gets of them. */
+/** Tests SNMP alerts against a trap receiver. */
 @Timeout(120)
 class TrapAlertsTest {
     private static final String NOTIFICATION = "1.3.6.1.4.1.32723.1.";
@@ -50,14 +50,15 @@ class TrapAlertsTest {
 
     @TempDir Path directory;
 
-    /** Takes traps of version 2c, and of 3 from a user it knows. */
+    /** Receives SNMPv2c traps, and SNMPv3 traps from a known user. */
     private static final class Receiver implements AutoCloseable {
         private final DefaultUdpTransportMapping transport =
                 new DefaultUdpTransportMapping(new UdpAddress(InetAddress.getLoopbackAddress(), 0));
         private final BlockingQueue<CommandResponderEvent<?>> traps = new LinkedBlockingQueue<>();
         private final Snmp snmp;
 
-        @SuppressWarnings("deprecation") // the other way to add a user of one engine takes its keys
+        // the alternative method of adding a user for one engine requires localized keys
+        @SuppressWarnings("deprecation")
         Receiver() throws IOException {
             SecurityProtocols protocols = SecurityProtocols.getInstance().addDefaultProtocols();
             USM usm = new USM(protocols, new OctetString("receiver"), 1);

@@ -33,16 +33,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Alerts to a receiver of webhooks. */
+/** Tests webhook alerts against an HTTP server. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class WebhookAlertsTest {
     @TempDir Path directory;
 
-    /** What came in. */
+    /** A received request. */
     private record Post(String path, Map<String, String> headers, String body) {}
 
-    /** Takes what is posted, after it has refused so many. */
+    /** Accepts posts after rejecting a given number of them. */
     private static final class Receiver implements AutoCloseable {
         private final HttpServer server;
         private final BlockingQueue<Post> posts = new LinkedBlockingQueue<>();
@@ -111,7 +111,7 @@ class WebhookAlertsTest {
         assertThat(process.waitFor()).as(said).isZero();
     }
 
-    /** A server whose certificate only {@code ca.pem} speaks for. */
+    /** Returns an HTTPS server whose certificate is trusted only through {@code ca.pem}. */
     private HttpsServer secureServer() throws Exception {
         keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=hook", "-ext", "san=ip:127.0.0.1");
         keytool("-exportcert", "-rfc", "-file", "ca.pem");

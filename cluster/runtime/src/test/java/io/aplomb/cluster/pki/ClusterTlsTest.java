@@ -20,7 +20,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who may talk to whom, over real sockets. */
+/** Tests over real sockets which peers are accepted. */
 @Timeout(60)
 class ClusterTlsTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
@@ -71,7 +71,7 @@ class ClusterTlsTest {
         SSLContext server =
                 context(authority.identity(ONE, List.of(), NOW), Set.of(node("two"))::contains);
         SSLContext removed = context(authority.identity(TWO, List.of(), NOW), _ -> true);
-        assertThatThrownBy(() -> meet(server, removed)).hasStackTraceContaining("is no member");
+        assertThatThrownBy(() -> meet(server, removed)).hasStackTraceContaining("is not a member");
     }
 
     @Test
@@ -89,7 +89,7 @@ class ClusterTlsTest {
         assertThatThrownBy(() -> meet(server, impostor)).isInstanceOf(Exception.class);
     }
 
-    /** The client as the server sees it. */
+    /** Performs a handshake and returns the client's subject as the server sees it. */
     private static NodeSubject meet(SSLContext server, SSLContext client) throws Exception {
         try (SSLServerSocket listening =
                         (SSLServerSocket)
@@ -118,7 +118,7 @@ class ClusterTlsTest {
                 socket.startHandshake();
                 assertThat(socket.getInputStream().read()).isNotNegative();
             } catch (IOException | AssertionError refused) {
-                return seen.get(); // tells the server's reason
+                return seen.get(); // rethrows the server's reason
             }
             return seen.get();
         }

@@ -7,7 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** One read at a time, and none forgotten. */
+/** Tests that only one read is in flight and that no commit is missed. */
 class CommitNewsTest {
     private final LinkedBlockingQueue<CompletableFuture<Void>> reads = new LinkedBlockingQueue<>();
     private final CommitNews news =

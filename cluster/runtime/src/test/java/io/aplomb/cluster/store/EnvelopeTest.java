@@ -38,7 +38,7 @@ class EnvelopeTest {
             bad[i] ^= 0x20;
             int at = i;
             assertThatThrownBy(() -> Snapshot.decode(bad))
-                    .as("octet %d", at)
+                    .as("byte %d", at)
                     .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> Snapshot.decode(Arrays.copyOf(good, at)))
                     .isInstanceOf(IOException.class);

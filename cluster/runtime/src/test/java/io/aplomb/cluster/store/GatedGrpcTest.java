@@ -17,7 +17,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 
-/** With a timeout of zero, what would have to wait at the gate is refused. */
+/** Tests the gate with a zero timeout, so that any request that would wait is refused. */
 class GatedGrpcTest {
     private static final InstallSnapshotRequestProto SNAPSHOT =
             InstallSnapshotRequestProto.getDefaultInstance();

@@ -4,11 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Registers by name: {@code NAME=VALUE} writes, {@code NAME:OLD>NEW} compares and sets, {@code
- * NAME?} reads, {@code NAME+} counts. The reply is the value before, or for a comparison {@code
- * true} or {@code false}. Nothing is {@code ""}.
- */
+/** State machine of named registers: {@code NAME=VALUE} writes, {@code NAME:OLD>NEW} compares and sets, {@code NAME?} reads and {@code NAME+} increments. The reply is the previous value, or {@code true} or {@code false} for a comparison. An unset register is {@code ""}. */
 final class RegisterMachine implements ReplicatedMachine {
     private final Map<String, String> registers = new TreeMap<>();
     private long applied;
@@ -54,14 +50,14 @@ final class RegisterMachine implements ReplicatedMachine {
                 return i;
             }
         }
-        throw new IllegalArgumentException("no command: " + text);
+        throw new IllegalArgumentException("invalid command: " + text);
     }
 
     synchronized String get(String name) {
         return registers.getOrDefault(name, "");
     }
 
-    /** How many commands this machine has applied since it was made. */
+    /** Returns the number of commands that this instance has applied. */
     synchronized long applied() {
         return applied;
     }

@@ -14,17 +14,11 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
-/**
- * The way from one node to another, over a port of its own, which can be taken away: silently, as
- * by a pulled cable, or as the kernel of a dead process does it.
- */
+/** TCP relay from one node to another on its own port. It can be broken silently, like a pulled cable, or with a reset, like the socket of a dead process. */
 final class Relay implements Closeable {
     private enum State {
         OPEN,
-        /**
-         * Nothing goes through; what was sent arrives when it is mended, as with TCP on a mended
-         * cable.
-         */
+        /** Nothing is forwarded. Pending data arrives once the relay reopens, as with TCP after a cable is reconnected. */
         SILENT,
         /** Connections are reset. */
         DEAD
@@ -37,9 +31,7 @@ final class Relay implements Closeable {
     private final Condition changed = lock.newCondition();
     private State state = State.OPEN; // guarded by lock
 
-    /**
-     * @param target the port behind, asked for at each connection; 0 for none
-     */
+    /** Starts a relay. @param target supplies the destination port for each connection, or 0 for none */
     Relay(IntSupplier target) throws IOException {
         this.target = target;
         this.entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -73,7 +65,7 @@ final class Relay implements Closeable {
         }
     }
 
-    /** Waits while nothing goes through; false when there is nothing to wait for. */
+    /** Blocks while the relay is silent, and returns false if it is dead. */
     private boolean passes() throws InterruptedException {
         lock.lock();
         try {
@@ -125,7 +117,7 @@ final class Relay implements Closeable {
                 out.write(buffer, 0, length);
             }
         } catch (IOException | InterruptedException gone) {
-            // the other direction ends with it
+            // the other direction is closed too
         } finally {
             reset(from);
             reset(to);

@@ -33,7 +33,7 @@ class SegmentFileTest {
     private byte[] segment = {};
     private int[] starts = {};
 
-    /** A header and five entries from index 10. */
+    /** Builds a header and five entries, starting at index 10. */
     @BeforeEach
     void fill() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -105,7 +105,7 @@ class SegmentFileTest {
                 octets[at] ^= (byte) bit;
                 SegmentFile read = read(Arrays.copyOf(octets, SET_ASIDE));
                 assertThat(read.damage())
-                        .as("octet %d", at)
+                        .as("byte %d", at)
                         .hasValueSatisfying(damage -> assertThat(damage.torn()).isFalse());
             }
         }
@@ -116,9 +116,10 @@ class SegmentFileTest {
         for (int at = starts[4] + 3; at < segment.length; at++) {
             byte[] octets = segment.clone();
             octets[at] ^=
-                    (byte) (octets[at] == 0x10 ? 0x20 : 0x10); // a zero could be one never written
+                    // a zero could be a byte that was never written
+                    (byte) (octets[at] == 0x10 ? 0x20 : 0x10);
             assertThat(read(octets).damage())
-                    .as("octet %d", at)
+                    .as("byte %d", at)
                     .contains(new Damage(starts[4], false));
         }
     }
@@ -150,7 +151,7 @@ class SegmentFileTest {
         assertThatThrownBy(() -> LogCheck.checkAndMend(folder, IDENTITY))
                 .isInstanceOf(StoreDamaged.class)
                 .hasMessageContaining("log_10-14")
-                .hasMessageContaining("octet " + starts[4])
+                .hasMessageContaining("byte " + starts[4])
                 .hasMessageContaining("aplomb cluster node remove n1");
     }
 

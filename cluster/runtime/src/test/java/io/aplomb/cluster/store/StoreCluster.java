@@ -17,24 +17,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores in this process, each reaching each other over a {@link Relay} of their own. Waiting ends
- * as soon as what is waited for is so, and after a minute with a failure.
- */
+/** Test cluster of in-process stores, with a separate {@link Relay} from each node to each other. Waits end as soon as their condition holds, and fail after a minute. */
 final class StoreCluster implements AutoCloseable {
-    /** Reached only when a test fails. */
+    /** Timeout that only a failing test reaches. */
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Quick elections; commands are given up only when a test fails. */
+    /** Fast elections, with a command deadline that only a failing test reaches. */
     static final StoreTimings QUICK = timings(150);
 
-    /**
-     * No elections but those that a test asks for, or that follow when somebody is gone for
-     * seconds.
-     */
+    /** Slow elections, which occur only on request or when a node is down for seconds. */
     static final StoreTimings STEADY = timings(2000);
 
-    /** How often to look for what nobody tells. */
+    /** Polling interval for conditions that raise no event. */
     private static final long LOOK_MS = 5;
 
     private final Path root;
@@ -58,7 +52,7 @@ final class StoreCluster implements AutoCloseable {
                 Duration.ofMillis(electionMs));
     }
 
-    /** Founds a cluster of so many voters, and waits for its leader. */
+    /** Bootstraps a cluster with the given number of voters and waits for a leader. */
     static StoreCluster of(Path root, int voters) throws Exception {
         return of(root, voters, QUICK);
     }
@@ -81,9 +75,9 @@ final class StoreCluster implements AutoCloseable {
         return timings;
     }
 
-    /** A further node, not running. */
+    /** Adds a node without starting it. */
     StoreNode add(String name, String id, int priority) throws IOException {
-        // Nobody uses the members' own address: every way leads over a relay.
+        // The member's own address is unused, because every route goes through a relay.
         Member member = new Member(new MemberId(name, id), "127.0.0.1", 1, priority);
         StoreNode node = new StoreNode(member, root.resolve(name + "-" + id), this);
         for (StoreNode other : nodes.values()) {
@@ -102,7 +96,7 @@ final class StoreCluster implements AutoCloseable {
         leader();
     }
 
-    /** Where a node reaches the others; nodes added later must have been added before it starts. */
+    /** Returns the addresses at which a node reaches the others. All nodes must be added before it starts. */
     Map<MemberId, InetSocketAddress> routes(StoreNode from) {
         Map<MemberId, InetSocketAddress> routes = new HashMap<>();
         for (StoreNode to : nodes.values()) {
@@ -124,7 +118,7 @@ final class StoreCluster implements AutoCloseable {
     Relay relay(StoreNode from, StoreNode to) {
         Relay relay = relays.get(way(from, to));
         if (relay == null) {
-            throw new IllegalArgumentException("no way " + way(from, to));
+            throw new IllegalArgumentException("no relay for " + way(from, to));
         }
         return relay;
     }
@@ -137,12 +131,12 @@ final class StoreCluster implements AutoCloseable {
         return nodes.values().stream().filter(node -> node != than).toList();
     }
 
-    /** Waits for a node that leads and can be reached by what the test says lives. */
+    /** Waits for a leader among all nodes. */
     StoreNode leader() throws Exception {
         return leader(nodes());
     }
 
-    /** The one of these that leads in the highest term. */
+    /** Waits for a leader among the given nodes and returns the one with the highest term. */
     StoreNode leader(List<StoreNode> among) throws Exception {
         await("a leader", () -> among.stream().anyMatch(StoreNode::leads));
         return among.stream()
@@ -154,7 +148,7 @@ final class StoreCluster implements AutoCloseable {
                 .orElseGet(() -> among.getFirst());
     }
 
-    /** Nothing goes between these and the others any more. */
+    /** Cuts all traffic between the given nodes and the others. */
     void partition(List<StoreNode> side) {
         for (StoreNode one : nodes.values()) {
             for (StoreNode other : nodes.values()) {
@@ -169,7 +163,7 @@ final class StoreCluster implements AutoCloseable {
         relays.values().forEach(Relay::open);
     }
 
-    /** As the others see a process die: its connections are reset. It is closed afterwards. */
+    /** Resets a node's connections, as its peers would see a crash. The caller closes the node afterwards. */
     void kill(StoreNode node) {
         for (StoreNode other : others(node)) {
             relay(node, other).kill();
@@ -177,7 +171,7 @@ final class StoreCluster implements AutoCloseable {
         }
     }
 
-    /** The failure detectors of the others say so. */
+    /** Reports a node as dead to all others, as their failure detectors would. */
     void sayDead(StoreNode node) {
         for (StoreNode other : others(node)) {
             if (other.runs()) {
@@ -186,7 +180,7 @@ final class StoreCluster implements AutoCloseable {
         }
     }
 
-    /** What nobody knows of any more can be reached again. */
+    /** Reopens the relays of a node. */
     void revive(StoreNode node) {
         for (StoreNode other : others(node)) {
             relay(node, other).open();
@@ -194,12 +188,12 @@ final class StoreCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all running nodes have applied all, and checks that they agree. */
+    /** Waits until all running nodes have applied all entries and have the same state. */
     void settle() throws Exception {
         List<StoreNode> running = nodes.values().stream().filter(StoreNode::runs).toList();
         get(running.getFirst().store().barrier());
         await(
-                "all to apply all",
+                "all nodes to apply all entries",
                 () ->
                         running.stream().map(node -> node.machine().all()).distinct().count() == 1
                                 && running.stream()
@@ -220,7 +214,7 @@ final class StoreCluster implements AutoCloseable {
         synchronized (bell) {
             while (!done.getAsBoolean()) {
                 if (System.nanoTime() > deadline) {
-                    throw new AssertionError("waited in vain for " + what + "; " + state());
+                    throw new AssertionError("timed out waiting for " + what + "; " + state());
                 }
                 bell.wait(LOOK_MS);
             }
@@ -232,7 +226,7 @@ final class StoreCluster implements AutoCloseable {
         for (StoreNode node : nodes.values()) {
             out.append('\n').append(node.id()).append(": ");
             out.append(node.runs() ? node.store().status().toString() : "not running");
-            out.append(", told ").append(node.told());
+            out.append(", events ").append(node.told());
         }
         return out.toString();
     }

@@ -28,7 +28,7 @@ class StoreDiskTest {
                 .orElseThrow();
     }
 
-    /** Where an entry ends; entries are followed by four octets of checksum. */
+    /** Returns the end offset of an entry, including its four-byte checksum. */
     private static long end(SegmentFile segment, int entries) {
         long end = 8;
         for (LogEntryProto entry : segment.entries().subList(0, entries)) {
@@ -48,7 +48,7 @@ class StoreDiskTest {
             cluster.settle();
             node.close();
             SegmentFile segment = open(node);
-            // What was acknowledged is there; of a sixth entry only the beginning was written.
+            // All acknowledged entries are present, and a sixth was only partly written.
             byte[] octets = Files.readAllBytes(segment.file());
             int last = segment.entries().size();
             int end = (int) end(segment, last);
@@ -90,12 +90,12 @@ class StoreDiskTest {
             Files.createDirectories(node.directory().resolve("raft"));
             assertThatThrownBy(node::open)
                     .isInstanceOf(StoreDamaged.class)
-                    .hasMessageContaining("gone");
+                    .hasMessageContaining("the data of this node is missing");
             Store.wipe(node.directory());
             assertThat(Store.identity(node.directory())).isEmpty();
             assertThatThrownBy(node::open)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("no data");
+                    .hasMessageContaining("no cluster data");
         }
     }
 

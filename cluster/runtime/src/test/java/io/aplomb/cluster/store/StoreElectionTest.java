@@ -18,7 +18,7 @@ class StoreElectionTest {
                 StoreNode leader = cluster.leader();
                 List<StoreNode> survivors = cluster.others(leader);
                 for (StoreNode survivor : survivors) {
-                    get(survivor.submit("warm=" + i)); // sessions are begun, connections made
+                    get(survivor.submit("warm=" + i)); // opens the sessions and connections
                 }
                 get(leader.submit("round=" + i));
                 long killed = System.nanoTime();
@@ -50,7 +50,7 @@ class StoreElectionTest {
             for (int i = 0; i < 2; i++) {
                 StoreNode leader = cluster.leader(List.of(one, other));
                 get(leader.submit("round=" + i));
-                cluster.settle(); // the other has all that the witness has
+                cluster.settle(); // the other voter has every entry that the witness has
                 cluster.kill(leader);
                 cluster.sayDead(leader);
                 StoreNode heir = leader == one ? other : one;
@@ -118,9 +118,9 @@ class StoreElectionTest {
 
             dead.close();
             cluster.revive(dead);
-            dead.open(); // it comes back, and is told
+            dead.open(); // it returns and learns that it is superseded
             cluster.await(
-                    "the returning node to be told",
+                    "the returning node to be notified",
                     () -> dead.told().contains("superseded " + next.generation()));
             assertThat(dead.store().youngestGeneration()).isEqualTo(next.generation());
             assertThat(failure(dead.store().submit(new byte[] {'a', '='}, Duration.ofMillis(800))))
@@ -129,7 +129,7 @@ class StoreElectionTest {
 
             StoreNode again = cluster.add(dead.name(), "b", Member.ORDINARY);
             survivor.close();
-            survivor.open(); // knows the way to the new one now
+            survivor.open(); // now has a route to the new node
             again.join(next.generation());
             get(
                     survivor.store()

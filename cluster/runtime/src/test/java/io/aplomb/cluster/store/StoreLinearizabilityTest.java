@@ -16,10 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Clients at all nodes read, write and compare and set while leaders are killed and cut off; then
- * their history is examined. How long things take changes what is tried, not what is right.
- */
+/** Clients on all nodes read, write and compare-and-set while leaders are killed and partitioned. The history is then checked for linearizability. Timing affects which cases are exercised, not the verdict. */
 class StoreLinearizabilityTest {
     private static final int REGISTERS = 3;
     private static final int VALUES = 4;
@@ -67,7 +64,7 @@ class StoreLinearizabilityTest {
         leader.open();
     }
 
-    /** The detectors say nothing: the cut-off leader goes on believing for a while. */
+    /** Partitions the leader without notifying the failure detectors, so that it still acts as the leader for a while. */
     private void leaderCutOffWithAnother(StoreCluster cluster) throws Exception {
         StoreNode leader = cluster.leader();
         List<StoreNode> others = cluster.others(leader);
@@ -77,7 +74,7 @@ class StoreLinearizabilityTest {
         cluster.heal();
     }
 
-    /** Lets the clients work. */
+    /** Lets the clients run for a while. */
     private void pause(long millis) throws InterruptedException {
         assertThat(over.await(millis, TimeUnit.MILLISECONDS)).isFalse();
     }
@@ -154,17 +151,18 @@ class StoreLinearizabilityTest {
         } catch (StoreException.Unknown perhaps) {
             history.unknown(name, register, called, unanswered);
         } catch (StoreException.NotCommitted | StoreException.NoLeader certainlyNot) {
-            // the checker finds out if it was done all the same
+            // the checker detects whether it was applied anyway
         } catch (IllegalStateException closedMeanwhile) {
             // before anything was sent
         }
     }
 
-    /** Reads this node's own machine behind a barrier. */
+    /** Reads the local state machine after a barrier. */
     private void readHere(String name, StoreNode node, String register) throws Exception {
         long called = history.moment();
         try {
-            // In this order: the machine of a store that is closed meanwhile is not read.
+            // The order matters: it avoids reading the state machine of a store that was closed in
+            // the meantime.
             Store store = node.store();
             RegisterMachine machine = node.machine();
             StoreCluster.get(store.barrier());

@@ -34,14 +34,15 @@ class StoreMembersTest {
             cluster.await(
                     "a vote for the listener",
                     () -> four.store().status().role() == StoreStatus.Role.FOLLOWER);
-            // The leader is among those that go; n1 has the load and stays.
+            // The leader is among the removed nodes. n1 generates the load and stays.
             StoreNode leader = cluster.leader();
             if (leader == one) {
                 get(one.store().transferLeadership(two.id()));
             }
             get(one.store().setMembers(members(List.of(one, four, five), List.of())));
             for (StoreNode gone : List.of(two, three)) {
-                cluster.await(gone.name() + " to be told", () -> gone.told().contains("removed"));
+                cluster.await(
+                        gone.name() + "to be notified", () -> gone.told().contains("removed"));
                 gone.close();
             }
             enough.set(true);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a {@link StoreCluster}: its place on the disk outlives its store. */
+/** A node of a {@link StoreCluster}. Its directory outlives its store, so it can be restarted. */
 final class StoreNode {
     private final Member member;
     private final Path directory;
@@ -49,7 +49,7 @@ final class StoreNode {
     Store store() {
         Store running = store;
         if (running == null) {
-            throw new IllegalStateException(member.id() + " does not run");
+            throw new IllegalStateException(member.id() + " is not running");
         }
         return running;
     }
@@ -114,7 +114,7 @@ final class StoreNode {
         return running != null && running.status().role() == StoreStatus.Role.LEADER;
     }
 
-    /** What the listener was told, in words, without what was applied. */
+    /** Returns the listener events as text, excluding applied commands. */
     List<String> told() {
         synchronized (told) {
             return List.copyOf(told);

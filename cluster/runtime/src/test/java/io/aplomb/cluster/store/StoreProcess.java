@@ -8,16 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
-/**
- * A node by itself in a process that is there to be killed: a cluster of one, which counts as fast
- * as it can and says each number that was acknowledged, after the one it began with.
- */
+/** Single-node cluster in a process that the test kills. It increments a counter as fast as it can, and prints the initial value and then each acknowledged one. */
 final class StoreProcess {
     private StoreProcess() {}
 
-    /**
-     * @param words the directory
-     */
+    /** Runs the node. @param words the store directory as the only argument */
     public static void main(String[] words) throws Exception {
         Member self = new Member(new MemberId("n1", "a"), "127.0.0.1", 1);
         StoreSettings settings =

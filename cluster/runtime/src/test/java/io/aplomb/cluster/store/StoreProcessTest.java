@@ -22,7 +22,7 @@ class StoreProcessTest {
             try (BufferedReader out = process.inputReader()) {
                 String begun = next(out, "begun ");
                 long atStart = begun.isEmpty() ? 0 : Long.parseLong(begun);
-                // One more than was read may have been done, and none less.
+                // The count may exceed the last one read by one, but must not be lower.
                 assertThat(atStart).isBetween(acknowledged, acknowledged + 1_000_000);
                 for (int i = 0; i < 100; i++) {
                     String before = next(out, "after ");

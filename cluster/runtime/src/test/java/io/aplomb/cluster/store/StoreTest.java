@@ -56,7 +56,7 @@ class StoreTest {
         }
     }
 
-    /** The entries that waited on the way and the snapshot sent behind them arrive together. */
+    /** The entries buffered in transit arrive together with the snapshot that was sent after them. */
     @Test
     void leader_cutOffBeyondASnapshot_catchesUp(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
@@ -73,7 +73,7 @@ class StoreTest {
         }
     }
 
-    /** Counts 1500 up and fills two segments of the log, which are dropped behind a snapshot. */
+    /** Increments 1500 times and fills two log segments, which a snapshot then purges. */
     private static void countBeyondSnapshot(StoreNode at) throws Exception {
         List<CompletableFuture<String>> written = new ArrayList<>();
         String filler = "filler=" + "x".repeat(1500);

@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link GuardedDaemon} that runs in a network of its own. */
+/** Handle for a {@link GuardedDaemon} that runs in its own network namespace. */
 final class DaemonProcess implements AutoCloseable {
     private static final int SIGSTOP = 19;
     private static final int SIGCONT = 18;
@@ -65,13 +65,13 @@ final class DaemonProcess implements AutoCloseable {
         write(OrderText.write(order));
     }
 
-    /** Gives a lease from now on and returns its deadline, by {@link System#nanoTime}. */
+    /** Grants a lease starting now and returns its deadline as a {@link System#nanoTime} value. */
     long lease(long ms, LapsePolicy policy) throws Exception {
         write("for " + ms + " " + policy);
         return Long.parseLong(awaitLine("until ").split(" ")[1]);
     }
 
-    /** Has the guard know of something, and waits until it does. */
+    /** Registers a resource and waits for the watchdog's acknowledgement. */
     void hold(Hold hold) throws Exception {
         order(new GuardOrder.Keep(hold));
         String _ = awaitLine("held " + hold.id());
@@ -82,7 +82,7 @@ final class DaemonProcess implements AutoCloseable {
         orders.flush();
     }
 
-    /** The next report of that kind. */
+    /** Waits for the next report with the given verb. */
     GuardReport await(String verb) throws InterruptedException {
         return ReportText.read(awaitLine(verb + " "));
     }
@@ -109,12 +109,12 @@ final class DaemonProcess implements AutoCloseable {
         assertThat(process.waitFor(LIMIT_S, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** Waits until the guard has ended. */
+    /** Waits until the watchdog has exited. */
     void awaitGuardEnd() throws IOException {
         awaitEnd(guardPid);
     }
 
-    /** Waits until that process has ended, whosever child it is. */
+    /** Waits until a process has exited, even if it is not a child of this one. */
     static void awaitEnd(int pid) throws IOException {
         try (ProcessDescriptor process = ProcessDescriptor.open(pid);
                 Poller poller = Poller.open()) {
@@ -134,7 +134,7 @@ final class DaemonProcess implements AutoCloseable {
                 lines.add(line);
             }
         } catch (IOException ended) {
-            // Killed: what it said until then was read.
+            // The process was killed. All its earlier output has been read.
             return;
         }
     }

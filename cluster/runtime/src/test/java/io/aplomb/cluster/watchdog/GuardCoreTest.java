@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The guard's decisions, on a clock of the test. Times are in milliseconds. */
+/** Tests the lease watchdog's decisions on a virtual clock. Times are in milliseconds. */
 class GuardCoreTest {
     private static final long LIMIT_MS = 1_000;
     private static final long MARGIN_MS = 5_000;
@@ -68,7 +68,7 @@ class GuardCoreTest {
                 .containsExactly("lapsed policy=stop late=0", "kill db web", "run 0 command");
         assertThat(on(new GuardEvent.StepEnded(0, 0)))
                 .containsExactly("stopped id=web rc=0 ms=0", "run 1 command");
-        // once: the steps have the same marks
+        // Only once, because the steps carry the same marker variables.
         at(200);
         assertThat(time()).isEmpty();
     }

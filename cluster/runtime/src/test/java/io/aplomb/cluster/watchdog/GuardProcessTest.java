@@ -31,9 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A daemon that is stopped, killed, cut off, and its guard: real processes, a network of theirs.
- */
+/** Tests the lease watchdog with a daemon that is suspended, killed or cut off, using real processes in their own network namespace. */
 @Timeout(180)
 class GuardProcessTest {
     private static final String ADDRESS = "192.0.2.50";
@@ -79,7 +77,8 @@ class GuardProcessTest {
                             () -> {
                                 try (NetworkEvents events = NetworkEvents.open(ROUTE_PROTOCOL)) {
                                     long deadlineNs = daemon.lease(1_500, LapsePolicy.STOP);
-                                    // what was said before is with the guard when this is answered
+                                    // Once this is acknowledged, the watchdog has received all
+                                    // earlier commands.
                                     daemon.hold(vip);
                                     daemon.stop();
                                     awaitRemoval(events);
@@ -161,7 +160,7 @@ class GuardProcessTest {
             int inItsSession = Integer.parseInt(started.getFirst());
             DaemonProcess.awaitEnd(inItsSession);
             for (String pid : started) {
-                // What took a session of its own is out of reach, as for any supervisor.
+                // A process that started its own session is out of reach, as for any supervisor.
                 boolean _ = Processes.signal(Integer.parseInt(pid), SIGKILL);
             }
         }
@@ -195,7 +194,7 @@ class GuardProcessTest {
     @Test
     void processesThatTakeLongToStop_areGoneBeforeOthersMayStartThem() throws Exception {
         Path pids = folder.resolve("pids");
-        // One in a session of its own, and one that shows nothing of its environment.
+        // One process has its own session, and the other has cleared its environment.
         String stubborn =
                 "trap '' TERM; setsid sleep 5006 & echo $! > %s; env -i sleep 5007 & echo $! >> %s;"
                         + " echo ready; wait; wait";

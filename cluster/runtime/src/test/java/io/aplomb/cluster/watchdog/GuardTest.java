@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The daemon's side, with a guard in a process of its own; needs no privilege. */
+/** Tests the daemon's side of the lease watchdog against a real watchdog process. Needs no privileges. */
 @Timeout(180)
 class GuardTest {
     private static final int SIGSTOP = 19;
     private static final int LIMIT_S = 60;
     private static final long LONG_NS = TimeUnit.HOURS.toNanos(1);
 
-    /** Far more than a pipe holds. */
+    /** Produces far more data than a pipe holds. */
     private static final int MANY = 500;
 
     private static final GuardSettings SETTINGS =

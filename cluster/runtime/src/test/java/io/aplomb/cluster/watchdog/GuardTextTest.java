@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The lines between daemon and guard. */
+/** Tests the line protocol between the daemon and the lease watchdog. */
 class GuardTextTest {
     private static final int CASES = 2_000;
     private static final long SEED = 20_261_121;
@@ -97,11 +97,12 @@ class GuardTextTest {
     @Test
     void deadline_afterASleep_countsTheSleep() {
         LeaseClock clock = new LeaseClock();
-        // 5 s of sleep before all this.
+        // The machine was suspended for 5 s before this.
         assertThat(clock.deadline(1_000, 5_900, 900)).isEqualTo(6_000);
-        // The machine slept 300; the deadline was reckoned before or after that, nobody knows.
+        // The machine was suspended for 300, and it is unknown whether the deadline was computed
+        // before or after that.
         assertThat(clock.deadline(1_050, 6_250, 950)).isEqualTo(6_050);
-        // The one after that was reckoned after the sleep.
+        // The next deadline was computed after the suspend.
         assertThat(clock.deadline(1_100, 6_300, 1_000)).isEqualTo(6_400);
         assertThat(clock.deadline(Long.MAX_VALUE, 6_300, 1_000)).isEqualTo(Long.MAX_VALUE);
     }

@@ -8,15 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A daemon for tests, in a process of its own that can be stopped and killed: it hands the orders
- * that it reads to a guard and prints what that reports. Beyond the guard's orders it knows {@code
- * for MS POLICY}, a lease from now on.
- */
+/** Test daemon that runs in its own process, so that it can be suspended and killed. It forwards the commands from standard input to a lease watchdog and prints the reports. It also accepts {@code for MS POLICY}, which grants a lease starting now. */
 final class GuardedDaemon {
     private GuardedDaemon() {}
 
-    /** The word is the file of the guard's diary. */
+    /** Runs the daemon. The only argument is the path of the watchdog's report log. */
     public static void main(String[] words) throws IOException {
         BufferedReader input =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -7,18 +7,12 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
-/**
- * Lets every user read and run what is in a folder. Tomcat's archive keeps its files from others,
- * but who runs the demo need not be who built it.
- */
+/** Makes a directory tree readable by all users and its programs executable. Tomcat's archive restricts its files to the owner, but the demo may be run by a different user from the one who built it. */
 public final class MakeReadable {
 
     private MakeReadable() {}
 
-    /**
-     * @param words the folder
-     * @throws IOException when it cannot be read or changed
-     */
+    /** @param words the directory @throws IOException if it cannot be read or changed */
     public static void main(String[] words) throws IOException {
         try (Stream<Path> all = Files.walk(Path.of(words[0]))) {
             for (Path path : all.toList()) {

@@ -15,20 +15,14 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 
-/**
- * Unpacks the programs of PostgreSQL, which come as a tar of xz inside a jar. In Java, for xz(1) is
- * not on every machine.
- */
+/** Unpacks the PostgreSQL binaries, which are distributed as an xz-compressed tar inside a jar. Written in Java because xz(1) is not installed everywhere. */
 public final class Unpack {
 
     private static final int ANYBODY_MAY_RUN = 0b001_001_001;
 
     private Unpack() {}
 
-    /**
-     * @param words the folder with the one archive, the folder to make
-     * @throws IOException when it cannot be read or written
-     */
+    /** @param words the directory that holds the single archive, then the target directory @throws IOException if reading or writing fails */
     public static void main(String[] words) throws IOException {
         Path target = Path.of(words[1]);
         Path done = target.resolve("unpacked");

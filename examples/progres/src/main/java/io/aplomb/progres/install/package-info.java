@@ -1,4 +1,4 @@
-/** Lays out the servers that the application runs on, while it is built. */
+/** Build-time tools that install the servers on which the application runs. */
 @NullMarked
 package io.aplomb.progres.install;
 

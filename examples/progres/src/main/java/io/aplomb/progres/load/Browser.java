@@ -13,18 +13,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * One student's browser, and the student before it: keeps cookies, and asks again when a page does
- * not come. Of one thread.
- */
+/** One student's simulated browser, which keeps cookies and retries failed requests. Not thread-safe. */
 final class Browser {
 
-    /** How long a person looks at nothing before pressing the button again. */
+    /** How long a user waits before retrying. */
     static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final long PAUSE_MS = 100;
 
-    /** After so long a person goes away: the service is not coming back. */
+    /** The student gives up after this long. */
     private static final long GIVE_UP_MS = 120_000;
 
     private static final int SERVER_ERRORS = 500;
@@ -42,7 +39,7 @@ final class Browser {
         this.figures = figures;
     }
 
-    /** The service did not come back, or answers what it should not. */
+    /** Signals that the service did not recover, or sent an unexpected response. */
     static final class Surprise extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -65,7 +62,7 @@ final class Browser {
         return HttpRequest.newBuilder(site.resolve(path)).timeout(PATIENCE);
     }
 
-    /** Until there is an answer that is no failure of the server. */
+    /** Retries until the response is not a server error. */
     private HttpResponse<String> ask(HttpRequest.Builder request)
             throws InterruptedException, Surprise {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GIVE_UP_MS);

@@ -4,14 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * What students saw since the last beginning. A wait is the time from the first try of a step to
- * its good answer, all tries and pauses between; one that is not over counts as long as it is.
- * Thread-safe.
- */
+/** Statistics of the students' requests since the last reset. A wait lasts from the first attempt of a step to its successful response, including retries and pauses; an unfinished wait counts with its current length. Thread-safe. */
 final class Figures {
 
-    /** A student's step that has no good answer yet. */
+    /** A step that has not succeeded yet. */
     private static final class Wait {
         private final long sinceNs;
         private boolean hasFailed;
@@ -21,7 +17,7 @@ final class Figures {
         }
     }
 
-    /** Who has waited so long notices it. */
+    /** A wait of this length is noticeable. */
     private static final long TROUBLE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Map<Integer, Wait> waits = new HashMap<>();
@@ -69,7 +65,7 @@ final class Figures {
         sessionsLost++;
     }
 
-    /** One line of words and numbers, for people and programs. */
+    /** Returns the statistics as one line of name=value pairs. */
     synchronized String line() {
         long nowNs = System.nanoTime();
         long longestNs = longestWaitNs;

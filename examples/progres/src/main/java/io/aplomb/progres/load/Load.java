@@ -15,14 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * {@code load SITE DATABASE [STUDENTS]}: students register until standard input ends, then the
- * database is asked for each of them.
- *
- * <p>Each line of input is answered by a line of {@link Figures}; after {@code begin} they start
- * from nothing. The last line is the proof. Exit code 0: nobody is lost, nobody twice, all pages
- * were as they should be. 1: not so. 2: wrong words.
- */
+/** The load generator {@code load SITE DATABASE [STUDENTS]}. Students register until standard input ends; then the database is checked for each of them. <p>Each input line is answered with a line of {@link Figures}; {@code begin} resets them. The last output line is the result of the check. The exit code is 0 if no registration is lost or duplicated and all pages were correct, 1 otherwise, and 2 for invalid arguments. */
 public final class Load {
 
     private static final int STUDENTS_AT_ONCE = 8;
@@ -40,7 +33,7 @@ public final class Load {
         this.site = site;
     }
 
-    /** See the class. */
+    /** Runs the load generator. */
     public static void main(String[] words) throws IOException, InterruptedException {
         int students = words.length == 3 ? number(words[2]) : STUDENTS_AT_ONCE;
         if (words.length < 2 || words.length > 3 || students < 1 || students > MANY_STUDENTS) {
@@ -91,7 +84,7 @@ public final class Load {
         }
     }
 
-    /** One student after the other, each with a browser of their own. */
+    /** Registers students one after another, each with a new browser. */
     private void sit(HttpClient client, int seat) {
         while (!isOver) {
             int name = names.incrementAndGet();
@@ -117,7 +110,7 @@ public final class Load {
 
     private boolean prove(String database) throws InterruptedException {
         for (String surprise : surprises) {
-            System.out.println("surprise: " + surprise);
+            System.out.println("error: " + surprise);
         }
         try {
             Proof proof = Proof.of(database, domain, acknowledged);

@@ -12,13 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * What the database has of the students of one run, compared with what they were told.
- *
- * @param kept registrations there are
- * @param lost numbers that were given to students and are not there, or are another's
- * @param twice students who are there more than once
- */
+/** The comparison of one run's acknowledged registrations with the database. @param kept the number of stored registrations @param lost acknowledged numbers that are missing, or belong to another student @param twice students who are stored more than once */
 record Proof(int kept, List<Long> lost, List<String> twice) {
 
     private static final long DATABASE_LIMIT_MS = 60_000;
@@ -28,12 +22,7 @@ record Proof(int kept, List<Long> lost, List<String> twice) {
         return lost.isEmpty() && twice.isEmpty();
     }
 
-    /**
-     * Asks the database itself, not the application.
-     *
-     * @param domain which all addresses of the run end with
-     * @throws SQLException when it does not answer for a minute
-     */
+    /** Queries the database directly, bypassing the application. @param domain the e-mail domain of this run @throws SQLException if the database is unavailable for a minute */
     static Proof of(String database, String domain, Collection<Acknowledged> acknowledged)
             throws SQLException, InterruptedException {
         Map<String, List<Long>> there = read(database, domain);

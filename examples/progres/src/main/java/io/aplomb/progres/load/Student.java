@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The way of one student through the application: from the first page to the own registration. */
+/** One student's path through the application, from the home page to the registration status. */
 final class Student {
 
     private static final Pattern KEY =
@@ -30,11 +30,7 @@ final class Student {
         this.figures = figures;
     }
 
-    /**
-     * Registers.
-     *
-     * @throws Surprise when the service does not come back, or answers what it should not
-     */
+    /** Registers the student. @throws Surprise if the service does not recover, or sends an unexpected response */
     Acknowledged register() throws InterruptedException, Surprise {
         var _ = expect(browser.open("/"), 200);
         read();
@@ -59,7 +55,7 @@ final class Student {
         return new Acknowledged(email, Long.parseLong(place.group(1)));
     }
 
-    /** Sees the own registration; after the loss of the session by number and address. */
+    /** Opens the status page, logging in with number and e-mail address if the session was lost. */
     void look(Acknowledged own) throws InterruptedException, Surprise {
         String page = expect(browser.open("/status"), 200).body();
         if (!NUMBER.matcher(page).find()) {

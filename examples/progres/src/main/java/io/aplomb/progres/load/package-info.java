@@ -1,7 +1,4 @@
-/**
- * Students in great numbers: they register through the application's front door, ask again when
- * they get no good answer, and in the end the database is asked whether it has each of them once.
- */
+/** The load generator: simulated students register through the application's public address and retry on failure. Finally it checks that the database holds each of them exactly once. */
 @NullMarked
 package io.aplomb.progres.load;
 

@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/** A servlet whose pages need the database, and that says so when it is not there. */
+/** Base servlet for pages that need the database. It responds with status 503 if the database is unavailable. */
 abstract class Answers extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

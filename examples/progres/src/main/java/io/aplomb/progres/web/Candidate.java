@@ -1,5 +1,5 @@
 package io.aplomb.progres.web;
 
-/** Who registers, for what. */
+/** An applicant and the degree applied for. */
 record Candidate(
         Degree degree, String familyName, String givenName, String email, String subject) {}

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What one can register for. */
+/** The degrees that students can register for. */
 enum Degree {
     MASTER,
     DOCTORAT;
 
-    /** As in addresses, forms and the database. */
+    /** Returns the name used in URLs, forms and the database. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

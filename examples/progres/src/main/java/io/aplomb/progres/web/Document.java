@@ -1,8 +1,4 @@
 package io.aplomb.progres.web;
 
-/**
- * A file that came with a registration.
- *
- * @param content nobody changes it
- */
+/** A file uploaded with a registration. @param content must not be modified */
 record Document(String name, byte[] content) {}

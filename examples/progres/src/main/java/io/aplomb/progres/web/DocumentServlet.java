@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** The file of the session's own registration. */
+/** Serves the file uploaded with the session's registration. */
 public final class DocumentServlet extends Answers {
 
     private static final long serialVersionUID = 1L;
@@ -25,7 +25,7 @@ public final class DocumentServlet extends Answers {
             response.sendRedirect(request.getContextPath() + "/status");
             return;
         }
-        // Never shown in place: what was uploaded is not of this site.
+        // Always a download: uploaded content must not be rendered as part of this site.
         response.setContentType("application/octet-stream");
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader(

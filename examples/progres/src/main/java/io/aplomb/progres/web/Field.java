@@ -2,7 +2,7 @@ package io.aplomb.progres.web;
 
 import java.util.List;
 
-/** Fields of forms with their labels, hints and errors tied to them, for who listens to a page. */
+/** Renders form fields with their labels, hints and errors associated for screen readers. */
 final class Field {
 
     private final Html page;
@@ -13,11 +13,7 @@ final class Field {
         this.wrong = wrong;
     }
 
-    /**
-     * A line of text.
-     *
-     * @param fill what browsers may fill in, as of {@code autocomplete}
-     */
+    /** Renders a text input. @param fill the value of {@code autocomplete} */
     void text(String name, String value, String fill, boolean hint) {
         field(name, "type=\"text\" maxlength=\"" + Form.TEXT_CHARACTERS + '"', value, fill, hint);
     }

@@ -12,13 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/**
- * What a visitor has filled in, right or wrong.
- *
- * @param request the key that this form was given out with, or a new one
- * @param wrong the names of the fields that have to be corrected, in their order
- * @param document empty where none came or it was refused
- */
+/** A submitted registration form, valid or not. @param request the idempotency key issued with the form, or a new one @param wrong the names of the invalid fields, in form order @param document empty if the file is missing or was rejected */
 record Form(UUID request, Candidate candidate, Optional<Document> document, List<String> wrong) {
 
     static final int TEXT_CHARACTERS = 100;
@@ -40,7 +34,7 @@ record Form(UUID request, Candidate candidate, Optional<Document> document, List
                 List.of());
     }
 
-    /** Reads it from a request of type multipart/form-data. */
+    /** Parses a multipart/form-data request. */
     static Form read(HttpServletRequest request, Degree degree)
             throws IOException, ServletException {
         Candidate candidate =
@@ -81,7 +75,7 @@ record Form(UUID request, Candidate candidate, Optional<Document> document, List
         return text.length() <= ADDRESS_CHARACTERS && ADDRESS.matcher(text).matches();
     }
 
-    /** A client that brings no key of its own registers all the same, but is not safe to repeat. */
+    /** Parses the idempotency key. A client without one can still register, but cannot safely retry. */
     private static UUID key(String text) {
         try {
             return text.length() == KEY_CHARACTERS ? UUID.fromString(text) : UUID.randomUUID();

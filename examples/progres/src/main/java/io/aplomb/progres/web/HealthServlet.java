@@ -6,10 +6,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/**
- * Whether this server can serve. {@code /health} is for balancers and asks the database, too;
- * {@code /alive} is for who would start the server again, which helps no database.
- */
+/** Health checks. {@code /health} is for load balancers and also checks the database. {@code /alive} is for the process supervisor and does not, since a restart would not fix the database. */
 public final class HealthServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

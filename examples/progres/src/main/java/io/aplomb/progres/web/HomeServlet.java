@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** The first page, and the one of addresses that lead nowhere. */
+/** Serves the home page, and the 404 page for unknown paths. */
 public final class HomeServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;

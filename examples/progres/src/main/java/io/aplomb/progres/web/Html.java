@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 
-/** A page as it grows: parts of markup, and text that is made safe for it. */
+/** Builder for an HTML page that escapes inserted text. Not thread-safe. */
 final class Html {
 
     private static final String SERVER = server();
@@ -29,13 +29,13 @@ final class Html {
         return language;
     }
 
-    /** Markup as it is. */
+    /** Appends markup without escaping. */
     Html add(String markup) {
         body.append(markup);
         return this;
     }
 
-    /** Markup with {@code %s} for texts, which are made safe. */
+    /** Appends markup whose {@code %s} placeholders are replaced with escaped texts. */
     Html add(String markup, Object... texts) {
         Object[] safe = new Object[texts.length];
         for (int i = 0; i < texts.length; i++) {
@@ -48,7 +48,7 @@ final class Html {
         return language.text(key);
     }
 
-    /** The address of a page of this application. */
+    /** Returns the URL of a path within this application. */
     String address(String path) {
         return root + path;
     }
@@ -69,7 +69,7 @@ final class Html {
         return safe.toString();
     }
 
-    /** Puts the frame around it and sends it. */
+    /** Adds the header and footer, and sends the page. */
     void send(HttpServletResponse response, int status) throws IOException {
         byte[] page = (head() + body + foot()).getBytes(StandardCharsets.UTF_8);
         response.setStatus(status);
@@ -139,7 +139,7 @@ final class Html {
                 .formatted(text("served"), escape(SERVER));
     }
 
-    /** Which of several servers this is. */
+    /** Returns the name that identifies this server instance. */
     private static String server() {
         String route = System.getProperty("jvmRoute", "Tomcat");
         try {

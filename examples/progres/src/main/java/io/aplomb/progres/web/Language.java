@@ -25,7 +25,7 @@ enum Language {
         return locale;
     }
 
-    /** As in the attribute {@code lang} of HTML. */
+    /** Returns the value for HTML's {@code lang} attribute. */
     String tag() {
         return locale.getLanguage();
     }
@@ -34,7 +34,7 @@ enum Language {
         return ownName;
     }
 
-    /** A text by its key; every key has one in each language. */
+    /** Returns a localized text. Every key exists in every language. */
     String text(String key) {
         return ResourceBundle.getBundle(
                         "io.aplomb.progres.web.texts",
@@ -44,7 +44,7 @@ enum Language {
                 .getString(key);
     }
 
-    /** What the visitor chose, now or before; else what the browser prefers; else French. */
+    /** Returns the language chosen in this request or session, otherwise the browser's preference, otherwise French. */
     static Language of(HttpServletRequest request) {
         String chosen = request.getParameter(PARAMETER);
         for (Language language : values()) {
@@ -58,7 +58,7 @@ enum Language {
         if (kept != null) {
             return kept.equals(ENGLISH.tag()) ? ENGLISH : FRENCH;
         }
-        // Without the header the container answers its own language, which says nothing.
+        // Without the header, getLocale returns the server's default locale.
         boolean prefersEnglish =
                 request.getHeader("Accept-Language") != null
                         && request.getLocale().getLanguage().equals(ENGLISH.tag());

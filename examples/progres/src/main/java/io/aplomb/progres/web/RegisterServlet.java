@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** The form of a registration: {@code /register/master}, {@code /register/doctorat}. */
+/** Serves the registration forms {@code /register/master} and {@code /register/doctorat}. */
 public final class RegisterServlet extends Answers {
 
     private static final long serialVersionUID = 1L;

@@ -2,10 +2,6 @@ package io.aplomb.progres.web;
 
 import java.time.Instant;
 
-/**
- * A registration as it is kept.
- *
- * @param number by which people speak of it
- */
+/** A stored registration. @param number its public reference number */
 record Registration(
         long number, Candidate candidate, Instant receivedAt, String fileName, int fileBytes) {}

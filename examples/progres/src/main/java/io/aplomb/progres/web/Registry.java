@@ -12,12 +12,10 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/**
- * The registrations in the database. Safe for many threads, and for many servers on one database.
- */
+/** Stores registrations in the database. Thread-safe; several servers may share one database. */
 final class Registry {
 
-    /** Servers that start together make the tables one after the other. */
+    /** Serializes schema creation among servers that start at the same time. */
     private static final String SCHEMA_LOCK = "SELECT pg_advisory_xact_lock(2409)";
 
     private static final int HEALTH_LIMIT_S = 1;
@@ -29,21 +27,16 @@ final class Registry {
         this.database = database;
     }
 
-    /** What became of a wish to register. */
+    /** The result of a registration attempt. */
     sealed interface Outcome {
-        /** It is kept, now or since the same request came before. */
+        /** The registration is stored, by this request or by an earlier one with the same key. */
         record Registered(long number) implements Outcome {}
 
-        /** This address has registered for that degree by another request. */
+        /** A different request has already registered this e-mail address for the degree. */
         record Known() implements Outcome {}
     }
 
-    /**
-     * Registers once for each request, however often it comes.
-     *
-     * @param request made by the client, the same whenever it asks again
-     * @throws SQLException when it is not known whether it is kept: ask again
-     */
+    /** Stores a registration. Idempotent for a given request key. @param request the client's idempotency key @throws SQLException if the result is unknown; the client should retry */
     Outcome register(UUID request, Candidate candidate, Document document) throws SQLException {
         try (Connection connection = open()) {
             try (PreparedStatement insert =
@@ -87,7 +80,7 @@ final class Registry {
         }
     }
 
-    /** The registration of that number, for who knows its address. */
+    /** Returns the registration with this number, if the e-mail address matches. */
     Optional<Registration> find(long number, String email) throws SQLException {
         try (Connection connection = open();
                 PreparedStatement select =
@@ -120,7 +113,7 @@ final class Registry {
         }
     }
 
-    /** The file of a registration. */
+    /** Returns the file of a registration. */
     Optional<Document> document(long number, String email) throws SQLException {
         try (Connection connection = open();
                 PreparedStatement select =
@@ -137,11 +130,7 @@ final class Registry {
         }
     }
 
-    /**
-     * Asks the database for a sign of life.
-     *
-     * @throws SQLException when it gives none
-     */
+    /** Checks that the database responds. @throws SQLException if it does not */
     void check() throws SQLException {
         try (Connection connection = open();
                 Statement statement = connection.createStatement()) {

@@ -9,11 +9,7 @@ import org.apache.tomcat.jdbc.pool.PoolProperties;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/**
- * What the application has while it runs: the registry on a pool of connections. The database is in
- * the system property {@value #PROPERTY} or the variable {@value #VARIABLE}, as a JDBC address. It
- * need not be there when the application starts.
- */
+/** Creates the registry and its connection pool when the application starts. The JDBC URL comes from the system property {@value #PROPERTY} or the environment variable {@value #VARIABLE}. The database need not be available at startup. */
 public final class Site implements ServletContextListener {
 
     static final String PROPERTY = "progres.database";
@@ -23,10 +19,10 @@ public final class Site implements ServletContextListener {
             "jdbc:postgresql://127.0.0.1:5432/postgres?user=postgres";
     private static final String REGISTRY = Registry.class.getName();
 
-    /** Registrations are short: a server's threads share few connections. */
+    /** Transactions are short, so a server's threads can share a few connections. */
     private static final int CONNECTIONS = 8;
 
-    /** A visitor gets an answer, if only that it did not work, before losing patience. */
+    /** Short timeouts give the visitor a response, even if only an error, before the visitor retries. */
     private static final int CONNECT_LIMIT_S = 1;
 
     private static final int ANSWER_LIMIT_S = 5;
@@ -71,7 +67,7 @@ public final class Site implements ServletContextListener {
         settings.setMaxIdle(CONNECTIONS);
         settings.setMaxActive(CONNECTIONS);
         settings.setMaxWait(QUEUE_LIMIT_MS);
-        // A connection that a dead database left behind is replaced before it is given out.
+        // Replace connections to a failed database before handing them out.
         settings.setTestOnBorrow(true);
         settings.setValidationInterval(0);
         settings.setValidationQueryTimeout(CONNECT_LIMIT_S);

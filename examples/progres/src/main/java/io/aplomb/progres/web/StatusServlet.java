@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What became of a registration: the session's own, or by number and address. */
+/** Shows the status of a registration: the session's own, or one looked up by number and e-mail address. */
 public final class StatusServlet extends Answers {
 
     private static final long serialVersionUID = 1L;
 
     private static final ZoneId ZONE = ZoneId.of("Africa/Algiers");
 
-    /** Digits of the largest number that surely fits. */
+    /** The most digits that always fit a long. */
     private static final int NUMBER_DIGITS = 18;
 
     @Override

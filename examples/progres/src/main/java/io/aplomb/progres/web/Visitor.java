@@ -4,22 +4,17 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
 import java.util.Optional;
 
-/**
- * Whose registration a session may see.
- *
- * @param number of the registration
- * @param email which only its owner knows with the number
- */
+/** The registration that a session may view. @param number the registration number @param email the address that, with the number, authenticates its owner */
 record Visitor(long number, String email) {
 
     private static final String NUMBER = "number";
     private static final String EMAIL = "email";
 
-    /** From now on this session is that person's. */
+    /** Associates the session with a registration. */
     static void remember(HttpServletRequest request, long number, String email) {
         HttpSession session = request.getSession();
         if (!session.isNew()) {
-            String _ = request.changeSessionId(); // nobody else may have given out the old one
+            String _ = request.changeSessionId(); // Prevents session fixation.
         }
         session.setAttribute(NUMBER, number);
         session.setAttribute(EMAIL, email);

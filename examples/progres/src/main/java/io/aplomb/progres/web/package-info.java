@@ -1,10 +1,4 @@
-/**
- * The application: students register for a Master or a Doctorat and follow what becomes of it.
- *
- * <p>{@link io.aplomb.progres.web.Registry} keeps registrations in PostgreSQL; servlets read forms
- * and write pages. A session knows the language and which registration is the visitor's, and
- * nothing that would be missed: it may be lost with its server at any moment.
- */
+/** The web application, in which students register for a Master or a Doctorat and follow their registration. <p>{@link io.aplomb.progres.web.Registry} stores registrations in PostgreSQL; servlets process forms and render pages. A session holds only the language and the visitor's registration, so it can be lost with its server at any time. */
 @NullMarked
 package io.aplomb.progres.web;
 

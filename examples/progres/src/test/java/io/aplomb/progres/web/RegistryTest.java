@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Registrations in the real database, which the build has unpacked. */
+/** Tests the registry against the real PostgreSQL that the build unpacks. */
 @Timeout(120)
 class RegistryTest {
 
@@ -77,7 +77,7 @@ class RegistryTest {
         try (ExecutorService servers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Outcome>> answers = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
-                Registry registry = new Registry(database); // makes the tables if it is the first
+                Registry registry = new Registry(database); // Creates the tables on first use.
                 answers.add(
                         servers.submit(() -> registry.register(request, candidate, TRANSCRIPT)));
             }

@@ -4,17 +4,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * Something that a process of ours noticed or did.
- *
- * @param at when
- * @param node the machine that tells it
- * @param component the process that tells it: {@code proxy}, {@code vrrp}, {@code cluster}, {@code
- *     probe}, {@code lab}
- * @param subject what it is about: a server, an address, a node, a resource
- * @param text more, in the words of who told it; may be empty
- * @param figures in the order of {@link Figure}
- */
+/** An observation or action recorded by an Aplomb process. Immutable. @param at the time of the event @param node the reporting machine @param component the reporting process: {@code proxy}, {@code vrrp}, {@code cluster}, {@code probe} or {@code lab} @param subject the server, address, node or resource concerned @param text free-form details; may be empty @param figures measured values, in the declaration order of {@link Figure} */
 public record Event(
         Moment at,
         String node,
@@ -24,17 +14,16 @@ public record Event(
         String text,
         Map<Figure, Long> figures) {
 
-    /** The component of clients that ask all the time. */
+    /** The component name of probes, the clients that poll a service continuously. */
     public static final String PROBE = "probe";
 
-    /** Keeps a copy. */
     public Event {
         Map<Figure, Long> ordered = new EnumMap<>(Figure.class);
         ordered.putAll(figures);
         figures = Collections.unmodifiableMap(ordered);
     }
 
-    /** A figure, 0 where it was not told. */
+    /** Returns a measured value, or 0 if the event does not have it. */
     public long figure(Figure figure) {
         return figures.getOrDefault(figure, 0L);
     }

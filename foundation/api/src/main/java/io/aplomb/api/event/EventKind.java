@@ -2,112 +2,112 @@ package io.aplomb.api.event;
 
 import org.jspecify.annotations.Nullable;
 
-/** What sort of thing happened. */
+/** The type of a timeline event. */
 public enum EventKind {
-    /** Something was broken or changed on purpose, at this moment: by a lab, or a test. */
+    /** A lab or a test injected a fault or made a change at this instant. */
     ACT(Phase.CAUSE, Weight.TROUBLE),
-    /** A person said what is to come. */
+    /** An operator announced an upcoming action. */
     NOTE(Phase.CAUSE, Weight.TROUBLE),
-    /** A process of ours is ready. */
+    /** An Aplomb process is ready. */
     PROCESS_STARTED(null, Weight.ORDINARY),
-    /** A process of ours was told to end, and does. */
+    /** An Aplomb process is shutting down on request. */
     PROCESS_STOPPED(Phase.CAUSE, Weight.SIGN),
 
-    /** A client begins to ask for something all the time. */
+    /** A probe started polling its target. */
     PROBE_STARTED(null, Weight.ORDINARY),
-    /** It ends. */
+    /** A probe stopped polling. */
     PROBE_STOPPED(null, Weight.ORDINARY),
-    /** A client gets no good answer any more. The subject is what it asks for. */
+    /** A probe no longer gets successful responses. The subject is its target. */
     ANSWERS_STOPPED(Phase.CAUSE, Weight.TROUBLE),
-    /** It gets good answers again. */
+    /** A probe gets successful responses again. */
     ANSWERS_BACK(Phase.ANSWER, Weight.ORDINARY),
 
-    /** A check of a server failed that still counts as up. */
+    /** A health check failed on a server that is still considered up. */
     SERVER_FAILING(Phase.CAUSE, Weight.SIGN),
-    /** A server gets no requests any more, for its checks failed. */
+    /** A server was marked down because its health checks failed. */
     SERVER_DOWN(Phase.DETECTION, Weight.TROUBLE),
-    /** A person or an agent set a server aside. */
+    /** An operator or an agent check took a server out of rotation. */
     SERVER_SET_ASIDE(Phase.CAUSE, Weight.SIGN),
-    /** A server gets requests. */
+    /** A server was marked up. */
     SERVER_UP(null, Weight.ORDINARY),
-    /** A backend has no server left. */
+    /** A backend has no available server. */
     NO_SERVER(Phase.DETECTION, Weight.TROUBLE),
-    /** A backend has a server again. */
+    /** A backend has an available server again. */
     SERVERS_BACK(Phase.TAKEOVER, Weight.ORDINARY),
-    /** Requests of a backend were tried again, sent elsewhere or held; none was lost. */
+    /** Requests to a backend were retried, redispatched or queued; none failed. */
     REQUESTS_SAVED(null, Weight.SIGN),
-    /** Requests of a backend were lost. */
+    /** Requests to a backend failed. */
     REQUESTS_LOST(null, Weight.SIGN),
 
-    /** A monitored service is not there. */
+    /** A monitored service is down. */
     SERVICE_DOWN(Phase.DETECTION, Weight.TROUBLE),
-    /** It is there again. */
+    /** A monitored service is up again. */
     SERVICE_BACK(null, Weight.ORDINARY),
 
-    /** The owner of virtual addresses said nothing for too long. The subject is the router. */
+    /** The VRRP master was silent for too long. The subject is the virtual router. */
     MASTER_LOST(Phase.DETECTION, Weight.TROUBLE),
-    /** The owner of virtual addresses ended with a last word: told to, or killed. */
+    /** The VRRP master resigned, because it was stopped or killed. */
     MASTER_RESIGNED(Phase.CAUSE, Weight.MOVE),
-    /** A machine takes virtual addresses from a lesser one. */
+    /** A machine preempted a master of lower priority. */
     MASTER_OUTRANKED(Phase.CAUSE, Weight.MOVE),
-    /** A machine has virtual addresses now. */
+    /** A machine now holds the virtual IPs. */
     ADDRESS_HELD(Phase.ADDRESS, Weight.ORDINARY),
-    /** A machine gave virtual addresses up, for another or because it ends. */
+    /** A machine released the virtual IPs, to another machine or on shutdown. */
     ADDRESS_GIVEN_UP(null, Weight.ORDINARY),
-    /** A machine must give virtual addresses up: a link, a check, something it watches. */
+    /** A machine must release the virtual IPs because a link, check or other tracked object failed. */
     ROUTER_FAULT(Phase.CAUSE, Weight.TROUBLE),
-    /** The same of a machine that did not have them: it could not take over. */
+    /** The same fault on a machine that did not hold the virtual IPs; it cannot take over. */
     ROUTER_UNFIT(null, Weight.ORDINARY),
 
-    /** A node hears nothing of another one. */
+    /** A node receives no heartbeats from a peer. */
     PEER_LOST(Phase.DETECTION, Weight.TROUBLE),
-    /** One of several networks between two nodes is cut. */
+    /** One of several links between two nodes is down. */
     LINK_LOST(Phase.DETECTION, Weight.SIGN),
-    /** It works again. */
+    /** A link between two nodes is up again. */
     LINK_BACK(null, Weight.ORDINARY),
-    /** The cluster agreed that a node is believed lost: it gets no voice any more. */
+    /** The cluster agreed to suspect a node, which receives no further lease grants. */
     NODE_SUSPECT(Phase.DECISION, Weight.SIGN),
     /** The cluster agreed that a node is lost. */
     NODE_LOST(Phase.DECISION, Weight.TROUBLE),
-    /** A node left in order. */
+    /** A node left gracefully. */
     NODE_LEFT(Phase.CAUSE, Weight.MOVE),
-    /** A node is there. */
+    /** A node is online. */
     NODE_UP(null, Weight.ORDINARY),
-    /** Another node leads. */
+    /** The leader changed. */
     LEADER(Phase.DECISION, Weight.ORDINARY),
-    /** A node may run nothing any more, for no majority answers it. */
+    /** A node's lease expired because no majority responds; it may no longer run resources. */
     LEASE_LAPSED(Phase.DETECTION, Weight.TROUBLE),
-    /** The guard stopped what a node ran without a lease. */
+    /** The watchdog stopped the resources of a node that had no lease. */
     GUARD_STOPPED(Phase.FENCING, Weight.TROUBLE),
     /** A node was fenced. */
     FENCED(Phase.FENCING, Weight.TROUBLE),
     /** A node could not be fenced. */
     FENCING_FAILED(Phase.FENCING, Weight.TROUBLE),
-    /** The leader decided what is to be done. */
+    /** The leader scheduled operations. */
     DECISION(Phase.DECISION, Weight.ORDINARY),
-    /** Two nodes are one now, or without a majority. */
+    /** A two-node cluster is down to one node, or has no majority. */
     DEGRADED(Phase.DECISION, Weight.SIGN),
     /** A resource is being started, promoted, demoted or stopped. */
     OPERATION_BEGUN(null, Weight.ORDINARY),
-    /** That is done. */
+    /** A resource operation completed. */
     OPERATION_DONE(Phase.TAKEOVER, Weight.ORDINARY),
-    /** A resource failed: it is not what it should be, or an operation did not succeed. */
+    /** A resource is in the wrong state, or an operation on it failed. */
     RESOURCE_FAILED(Phase.DETECTION, Weight.TROUBLE),
     /** The configuration or the membership was changed. */
     CONFIGURATION(Phase.CAUSE, Weight.SIGN),
 
-    /** Events were lost, for the disk was full or too slow. */
+    /** Events were dropped because the disk was full or too slow. */
     EVENTS_LOST(null, Weight.ORDINARY);
 
-    /** Whether an event makes an incident. */
+    /** The significance of an event for incident detection. */
     public enum Weight {
-        /** Belongs to one that is under way; begins none. */
+        /** Joins an ongoing incident but never starts one. */
         ORDINARY,
-        /** May be the first of one; is nothing without what follows. */
+        /** May be the first event of an incident, but is not an incident by itself. */
         SIGN,
-        /** The service went elsewhere, be it that somebody wanted it. */
+        /** A service moved to another machine, possibly on request. */
         MOVE,
-        /** Something broke. */
+        /** A failure. */
         TROUBLE
     }
 
@@ -119,7 +119,7 @@ public enum EventKind {
         this.weight = weight;
     }
 
-    /** The phase of a failover that is reached with it; null for none. */
+    /** Returns the failover phase that this event marks, or null if it marks none. */
     public @Nullable Phase phase() {
         return phase;
     }
@@ -128,7 +128,7 @@ public enum EventKind {
         return weight;
     }
 
-    /** What lasts until this happens to the same subject; null for nothing. */
+    /** Returns the kind of event whose condition this one ends for the same subject, or null. */
     public @Nullable EventKind ends() {
         return switch (this) {
             case ANSWERS_BACK -> ANSWERS_STOPPED;
@@ -141,7 +141,7 @@ public enum EventKind {
         };
     }
 
-    /** What was missing until this happens to the same subject; null for nothing. */
+    /** Returns the kind of loss from which this event marks the subject's recovery, or null. */
     public @Nullable EventKind bringsBack() {
         return switch (this) {
             case SERVER_UP -> SERVER_DOWN;
@@ -150,7 +150,7 @@ public enum EventKind {
         };
     }
 
-    /** Whether somebody wanted it. */
+    /** Returns whether the event results from an intentional change. */
     public boolean isWanted() {
         return switch (this) {
             case PROCESS_STOPPED, SERVER_SET_ASIDE, MASTER_OUTRANKED, NODE_LEFT, CONFIGURATION ->
@@ -159,12 +159,12 @@ public enum EventKind {
         };
     }
 
-    /** Whether somebody told it who made it happen. */
+    /** Returns whether the event was reported by the operator or test that causes the incident. */
     public boolean isAnnounced() {
         return this == ACT || this == NOTE;
     }
 
-    /** Whether it is counted only: it prolongs nothing. */
+    /** Returns whether the event only carries counts; such events do not extend an incident. */
     public boolean isCount() {
         return this == REQUESTS_SAVED || this == REQUESTS_LOST || this == EVENTS_LOST;
     }

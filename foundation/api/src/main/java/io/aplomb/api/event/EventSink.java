@@ -3,36 +3,23 @@ package io.aplomb.api.event;
 import java.time.Duration;
 import java.util.Map;
 
-/**
- * Where a component tells what happens. Any thread may call it, those of real-time protocols too:
- * it takes the time of the call, waits for nothing and never fails; what there is no room for is
- * lost and counted.
- */
+/** Receiver of a component's timeline events. Thread-safe and usable from real-time protocol threads: it timestamps the call, never blocks and never throws. Events that do not fit are dropped and counted. */
 @FunctionalInterface
 public interface EventSink {
 
-    /** Nobody listens. */
+    /** Discards all events. */
     EventSink NONE = (_, _, _, _) -> {};
 
-    /**
-     * Tells of something that happens now.
-     *
-     * @param subject what it is about
-     * @param text more, in words; empty for nothing
-     */
+    /** Emits an event that is happening now. @param subject the server, address, node or resource concerned @param text free-form details; may be empty */
     void tell(EventKind kind, String subject, String text, Map<Figure, Long> figures);
 
-    /**
-     * Tells of something that is known only now.
-     *
-     * @param ago when it happened; who keeps no times takes it for new
-     */
+    /** Emits an event that happened earlier. @param ago the age of the event; the default implementation ignores it */
     default void tellOf(
             Duration ago, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
         tell(kind, subject, text, figures);
     }
 
-    /** Tells of something without figures. */
+    /** Emits an event without measurements. */
     default void tell(EventKind kind, String subject, String text) {
         tell(kind, subject, text, Map.of());
     }

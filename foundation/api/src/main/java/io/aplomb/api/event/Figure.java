@@ -1,28 +1,25 @@
 package io.aplomb.api.event;
 
-/** What is measured of an event. */
+/** A quantity measured for an event. */
 public enum Figure {
-    /** Milliseconds for which a peer had said nothing when it was believed dead. */
+    /** Milliseconds for which a peer had been silent when it was declared dead. */
     SILENT_MS,
-    /** Milliseconds without one good answer, as a client measured them. */
+    /** Milliseconds without a successful response, as measured by a client. */
     OUTAGE_MS,
     /** Milliseconds that an operation took. */
     TOOK_MS,
-    /** Requests in the time that an event tells of, good ones among them. */
+    /** Requests in the period that the event covers, including successful ones. */
     REQUESTS,
-    /** Requests that were lost: the client got an error, or nothing. */
+    /** Failed requests: the client received an error or no response. */
     FAILED,
-    /** Requests that waited for a server to have room. */
+    /** Requests that were queued until a server had capacity. */
     HELD,
-    /** Connections to a server that were tried again. */
+    /** Server connections that were retried. */
     RETRIED,
-    /** Requests that went to another server than the one chosen first. */
+    /** Requests that were redispatched to another server. */
     REDISPATCHED,
-    /**
-     * When the cluster agreed on it, in milliseconds since 1970: by this the same news from several
-     * nodes is known to be one.
-     */
+    /** The time at which the cluster agreed on the event, in epoch milliseconds. Identifies duplicate reports from several nodes. */
     AGREED_MS,
-    /** Events that could not be written down. */
+    /** Events that could not be written. */
     EVENTS_LOST
 }

@@ -1,11 +1,4 @@
 package io.aplomb.api.event;
 
-/**
- * When something happened, by the two clocks of the machine.
- *
- * @param wallMs milliseconds since 1970; may jump, and differs between machines
- * @param monotonicNs nanoseconds of a clock that all processes of one kernel share
- * @param boot names that kernel and its start: what orders events exactly, and only among
- *     themselves
- */
+/** The time of an event by both of a machine's clocks. @param wallMs epoch milliseconds; may jump, and differs between machines @param monotonicNs the monotonic clock shared by all processes of one kernel @param boot identifies the kernel boot; monotonic times are comparable only within one boot */
 public record Moment(long wallMs, long monotonicNs, String boot) {}

@@ -1,19 +1,19 @@
 package io.aplomb.api.event;
 
-/** What a failover goes through. Each may be missing, and some happen side by side. */
+/** The phases of a failover. Any may be absent, and some overlap. */
 public enum Phase {
-    /** Something broke, or somebody wanted a change. */
+    /** A failure occurred, or an operator requested a change. */
     CAUSE,
-    /** Somebody noticed. */
+    /** A component detected the failure. */
     DETECTION,
-    /** What to do was decided, by whoever may. */
+    /** The responsible component decided how to recover. */
     DECISION,
-    /** It was made sure that the lost one does nothing any more. */
+    /** The lost node was prevented from doing any more work. */
     FENCING,
-    /** The service was started or promoted in another place. */
+    /** The service was started or promoted on another node. */
     TAKEOVER,
-    /** The address was there. */
+    /** The virtual IP became available. */
     ADDRESS,
-    /** Clients got good answers again. */
+    /** Clients received successful responses again. */
     ANSWER
 }

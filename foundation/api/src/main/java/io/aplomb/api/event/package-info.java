@@ -1,7 +1,4 @@
-/**
- * What happened, and what it cost: events of all layers become one timeline for each failover.
- * Pure.
- */
+/** Pure functions that merge the events of all layers into one timeline per failover, with its phases and outages. */
 @NullMarked
 package io.aplomb.api.event;
 

@@ -3,29 +3,25 @@ package io.aplomb.api.platform;
 import java.util.List;
 import java.util.Optional;
 
-/** What a person wants done. Each one says what it is about; who carries it out follows from it. */
+/** An operator action on a node, resource, server, virtual IP or monitored service. The target determines which process executes it. */
 public sealed interface Action {
 
-    /** Something about a node of the cluster. */
+    /** An action on a cluster node. */
     record OfNode(String node, NodeVerb verb) implements Action {}
 
-    /** Something about a resource of the cluster. */
+    /** An action on a cluster resource. */
     record OfResource(String resource, ResourceVerb verb, Optional<String> toNode)
             implements Action {}
 
-    /**
-     * Something about a server of a load balancer.
-     *
-     * @param machine of the load balancer; empty for all machines that have this server
-     */
+    /** An action on a load balancer's server. @param machine the load balancer's machine; empty for all machines that have this server */
     record OfServer(Optional<String> machine, String backend, String server, ServerVerb verb)
             implements Action {}
 
-    /** Another weight for a server, 0 to 256, until the load balancer starts again. */
+    /** Sets a server's weight (0 to 256) until the load balancer restarts. */
     record Weight(Optional<String> machine, String backend, String server, int weight)
             implements Action {}
 
-    /** Changes which servers and backends load balancers have, until their next reload. */
+    /** Changes the servers or backends of load balancers until their next reload. */
     record Membership(
             Optional<String> machine, String backend, MembershipVerb verb, List<String> arguments)
             implements Action {
@@ -34,81 +30,81 @@ public sealed interface Action {
         }
     }
 
-    /** The machine that has this virtual address hands it to the next one. */
+    /** Makes the current owner of a virtual IP hand it over to the next machine. */
     record HandOver(String virtualIp) implements Action {}
 
-    /** Something about a monitored service. */
+    /** An action on a monitored service. */
     record OfMonitor(String group, String service, MonitorVerb verb) implements Action {}
 
-    /** For nodes. */
+    /** Operations on a node. */
     enum NodeVerb {
-        /** Resources go elsewhere. */
+        /** Moves all resources off the node. */
         STANDBY,
-        /** Resources may come back. */
+        /** Allows resources on the node again. */
         UNSTANDBY,
-        /** What runs there is left alone. */
+        /** Stops managing the resources on the node, leaving them as they are. */
         MAINTENANCE,
-        /** It is looked after again. */
+        /** Resumes managing the resources on the node. */
         UNMAINTENANCE,
-        /** Starts the node's part of the cluster. */
+        /** Starts the cluster services on the node. */
         START,
-        /** It leaves the cluster in order. */
+        /** Makes the node leave the cluster gracefully. */
         STOP,
-        /** Cuts its power and gives it back. */
+        /** Power-cycles the node. */
         FENCE
     }
 
-    /** For resources. */
+    /** Operations on a resource. */
     enum ResourceVerb {
-        /** It goes to the node named, or away from where it is, and stays away. */
+        /** Moves the resource to the named node, or off its current node, and keeps it from moving back. */
         MOVE,
-        /** It may run again where it was moved away from. */
+        /** Removes the constraint left by a move. */
         CLEAR,
-        /** Past failures are forgotten, and it is tried again. */
+        /** Clears the failure history and retries the resource. */
         CLEANUP,
-        /** It is to run. */
+        /** Allows the resource to run. */
         ENABLE,
-        /** It is to be stopped. */
+        /** Stops the resource. */
         DISABLE,
-        /** Stopped, then started where it was. */
+        /** Stops the resource, then starts it on the same node. */
         RESTART
     }
 
-    /** For servers. */
+    /** Operations on a server. */
     enum ServerVerb {
-        /** Takes part again. */
+        /** Returns the server to load balancing. */
         READY,
-        /** Gets nobody new; those who are there stay. */
+        /** Sends the server no new clients; existing ones stay. */
         DRAIN,
-        /** Gets nobody, and is not checked. */
+        /** Sends the server no traffic and suspends its health checks. */
         MAINTENANCE
     }
 
-    /** For what comes and goes in a load balancer. */
+    /** Operations that add, publish and remove servers and backends. */
     enum MembershipVerb {
-        /** Arguments: name, address, parameters. It takes part at once, with its checks. */
+        /** Adds a server, with traffic and checks enabled at once. Arguments: name, address, parameters. */
         ADD_SERVER,
-        /** Argument: its name. */
+        /** Deletes a server. Argument: its name. */
         DELETE_SERVER,
-        /** Argument: the name of a {@code defaults} section. */
+        /** Adds a backend. Argument: the name of a {@code defaults} section. */
         ADD_BACKEND,
-        /** Frontends may choose the backend. */
+        /** Lets frontends select the backend. */
         PUBLISH,
-        /** Frontends pass over it. */
+        /** Makes frontends skip the backend. */
         UNPUBLISH,
-        /** It is gone. */
+        /** Deletes the backend. */
         DELETE_BACKEND
     }
 
-    /** For monitored services. */
+    /** Operations on a monitored service. */
     enum MonitorVerb {
-        /** Asked again. */
+        /** Resumes monitoring. */
         ENABLE,
-        /** Asked no more, and tells nobody. */
+        /** Suspends monitoring and alerts. */
         DISABLE,
-        /** Somebody looks after it: alerts end until it is up again. */
+        /** Acknowledges the failure, which suppresses alerts until the service is up again. */
         ACKNOWLEDGE,
-        /** Asked now. */
+        /** Runs the monitor now. */
         TEST
     }
 }

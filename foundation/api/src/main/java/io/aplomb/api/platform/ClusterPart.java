@@ -2,14 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 
-/**
- * The cluster: its nodes, and what runs on them.
- *
- * @param quorum whether a majority is there
- * @param trouble why there is none, or what else keeps the cluster from acting; empty for nothing
- * @param leader who decides now; empty for nobody
- * @param fencing whether nodes that are lost can be fenced
- */
+/** Immutable status of the cluster's nodes and resources. @param quorum whether a majority of nodes is present @param trouble why there is no quorum, or what else blocks the cluster; empty if nothing does @param leader the current leader; empty if there is none @param fencing whether lost nodes can be fenced */
 public record ClusterPart(
         boolean quorum,
         String trouble,
@@ -18,59 +11,38 @@ public record ClusterPart(
         List<NodePart> nodes,
         List<ResourcePart> resources) {
 
-    /** Keeps copies. */
     public ClusterPart {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
     }
 
-    /**
-     * A node.
-     *
-     * @param witness whether it votes and runs nothing
-     */
+    /** Status of one node. @param witness whether the node only votes and runs no resources */
     public record NodePart(String name, NodeState state, boolean witness, List<LinkPart> links) {
-        /** Keeps a copy. */
         public NodePart {
             links = List.copyOf(links);
         }
     }
 
-    /** How a node stands. */
+    /** State of a node. */
     public enum NodeState {
-        /** It runs resources. */
+        /** The node can run resources. */
         ONLINE,
-        /** It comes, and runs nothing yet. */
+        /** The node is joining and runs nothing yet. */
         PENDING,
-        /** A person keeps resources off it. */
+        /** An operator has moved resources off the node. */
         STANDBY,
-        /** What runs there is left alone. */
+        /** The resources on the node are not managed. */
         MAINTENANCE,
-        /** It has left, or is known to be off. */
+        /** The node has left, or is known to be powered off. */
         OFFLINE,
-        /** Nobody knows whether it still runs something; it will be fenced. */
+        /** The node may still be running resources and will be fenced. */
         UNCLEAN
     }
 
-    /**
-     * A link to another node, seen from this end.
-     *
-     * @param network its number, from 0
-     * @param roundTripUs in microseconds; -1 before the first was measured
-     */
+    /** Status of the link to another node, as seen from this node. @param network the network number, from 0 @param roundTripUs the round-trip time in microseconds; -1 before the first measurement */
     public record LinkPart(String to, int network, boolean up, long roundTripUs) {}
 
-    /**
-     * A resource, or one instance of a clone.
-     *
-     * @param agent {@code ocf:heartbeat:IPaddr2}
-     * @param group or clone that it is part of; empty for none
-     * @param role {@code Started}, {@code Stopped}, {@code Promoted}, {@code Unpromoted}, {@code
-     *     Starting} and so on, as {@code pcs status} says it
-     * @param nodes where it runs
-     * @param managed whether the cluster starts and stops it
-     * @param trouble what failed last, or why it does not run; empty for nothing
-     */
+    /** Status of a resource or of one clone instance. @param agent for example {@code ocf:heartbeat:IPaddr2} @param group the enclosing group or clone; empty if there is none @param role as {@code pcs status} prints it: {@code Started}, {@code Stopped}, {@code Promoted}, {@code Unpromoted}, {@code Starting} and so on @param nodes the nodes it runs on @param managed whether the cluster starts and stops it @param trouble the last failure, or why it is not running; empty if neither applies */
     public record ResourcePart(
             String id,
             String agent,
@@ -79,7 +51,6 @@ public record ClusterPart(
             List<String> nodes,
             boolean managed,
             String trouble) {
-        /** Keeps a copy. */
         public ResourcePart {
             nodes = List.copyOf(nodes);
         }

@@ -2,17 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 
-/**
- * A machine, and what the program does on it.
- *
- * @param reachable whether it answered; where not, all else is what was known last
- * @param version of the program there
- * @param load processes that run or wait for a processor, mean of the last minute
- * @param memoryBytes in all
- * @param memoryFreeBytes that programs may have without swapping
- * @param dead components ({@code proxy}, {@code vrrp}, {@code mon}) whose process died and has no
- *     successor
- */
+/** Immutable status of a machine and of the Aplomb processes on it. @param reachable whether the machine responded; if not, the other values are the last known ones @param version the Aplomb version on the machine @param load the one-minute load average @param memoryBytes total memory @param memoryFreeBytes memory available without swapping @param dead components ({@code proxy}, {@code vrrp}, {@code mon}) whose process died and has not been replaced */
 public record MachinePart(
         String name,
         boolean reachable,
@@ -26,7 +16,6 @@ public record MachinePart(
         List<MonitorPart> monitors,
         List<String> dead) {
 
-    /** Keeps copies. */
     public MachinePart {
         proxies = List.copyOf(proxies);
         virtualIps = List.copyOf(virtualIps);
@@ -34,7 +23,7 @@ public record MachinePart(
         dead = List.copyOf(dead);
     }
 
-    /** What was known last of a machine that does not answer now. */
+    /** Returns a copy of this status marked as unreachable. */
     public MachinePart silent() {
         return new MachinePart(
                 name,
@@ -50,14 +39,7 @@ public record MachinePart(
                 dead);
     }
 
-    /**
-     * A virtual address as a machine has it.
-     *
-     * @param name of the virtual router, {@code VI_1}
-     * @param state {@code MASTER}, {@code BACKUP}, {@code FAULT} or {@code INIT}
-     * @param addresses with their prefix lengths
-     * @param sinceMs when it entered the state, in milliseconds since 1970
-     */
+    /** Status of a virtual router on one machine. @param name the router's name, such as {@code VI_1} @param state {@code MASTER}, {@code BACKUP}, {@code FAULT} or {@code INIT} @param addresses the virtual IPs, with prefix lengths @param sinceMs when the router entered the state, in epoch milliseconds */
     public record VirtualIpPart(
             String name,
             String state,
@@ -65,22 +47,12 @@ public record MachinePart(
             String interfaceName,
             List<String> addresses,
             long sinceMs) {
-        /** Keeps a copy. */
         public VirtualIpPart {
             addresses = List.copyOf(addresses);
         }
     }
 
-    /**
-     * A monitored service, as one machine sees it.
-     *
-     * @param group of hosts that it is asked of
-     * @param state {@code up}, {@code degraded} (some hosts fail, enough serve), {@code down},
-     *     {@code unknown} or {@code disabled}
-     * @param summary what the monitor said last
-     * @param sinceMs since when the state is so, in milliseconds since 1970
-     * @param acknowledged who has said that he looks after it; empty for nobody
-     */
+    /** Status of a monitored service, as seen from one machine. @param group the monitored host group @param state {@code up}, {@code degraded} (some hosts fail, but enough remain), {@code down}, {@code unknown} or {@code disabled} @param summary the monitor's latest summary @param sinceMs when the service entered the state, in epoch milliseconds @param acknowledged the user who acknowledged the failure; empty if none has */
     public record MonitorPart(
             String group,
             String service,

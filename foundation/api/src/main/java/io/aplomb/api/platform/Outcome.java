@@ -1,8 +1,4 @@
 package io.aplomb.api.platform;
 
-/**
- * What came of something that a person wanted.
- *
- * @param text for the person: what was done, or why it was not and what to do; may have lines
- */
+/** Result of an operator action. @param text a message for the operator: what was done, or why it failed and how to proceed; may span several lines */
 public record Outcome(boolean done, String text) {}

@@ -3,15 +3,7 @@ package io.aplomb.api.platform;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The platform at a moment, as one of its machines sees it. Immutable.
- *
- * @param atMs that moment, in milliseconds since 1970
- * @param name of the platform: that of its cluster, else of the machine
- * @param self the machine that tells it
- * @param cluster null where this machine belongs to none
- * @param machines this one first, then the others by name
- */
+/** Immutable snapshot of the platform, as seen from one of its machines. @param atMs the time of the snapshot, in epoch milliseconds @param name the cluster's name, or the machine's name if there is no cluster @param self the machine that took the snapshot @param cluster null if this machine is not a cluster member @param machines this machine first, then the others by name */
 public record Picture(
         long atMs,
         String name,
@@ -19,7 +11,6 @@ public record Picture(
         @Nullable ClusterPart cluster,
         List<MachinePart> machines) {
 
-    /** Keeps a copy. */
     public Picture {
         machines = List.copyOf(machines);
     }

@@ -2,14 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 
-/**
- * A load balancer process.
- *
- * @param configuration the files that it was started with
- * @param uptimeS in seconds
- * @param connections that are open
- * @param connectionLimit of the process
- */
+/** Immutable status of a load balancer process. @param configuration the files it was started with @param uptimeS the uptime in seconds @param connections the number of open connections @param connectionLimit the process-wide connection limit */
 public record ProxyPart(
         long processId,
         List<String> configuration,
@@ -19,23 +12,13 @@ public record ProxyPart(
         List<FrontendPart> frontends,
         List<BackendPart> backends) {
 
-    /** Keeps copies. */
     public ProxyPart {
         configuration = List.copyOf(configuration);
         frontends = List.copyOf(frontends);
         backends = List.copyOf(backends);
     }
 
-    /**
-     * What flows through a frontend, a backend or a server. Rates are those of the last second; all
-     * others count from the start.
-     *
-     * @param sessions that are open
-     * @param requests answered; 0 where the mode is TCP
-     * @param errors connections and answers that failed
-     * @param denied by rules
-     * @param serverErrors answers with a status of 500 and above
-     */
+    /** Traffic statistics of a frontend, backend or server. Rates cover the last second; totals count from process start. @param sessions currently open sessions @param requests completed requests; 0 in TCP mode @param errors failed connections and responses @param denied requests denied by rules @param serverErrors responses with status 500 or above */
     public record Traffic(
             long sessions,
             long sessionRate,
@@ -48,20 +31,10 @@ public record ProxyPart(
             long clientErrors,
             long serverErrors) {}
 
-    /**
-     * Where clients come in.
-     *
-     * @param status {@code OPEN}, {@code STOP} or {@code FULL}
-     */
+    /** Status of a frontend. @param status {@code OPEN}, {@code STOP} or {@code FULL} */
     public record FrontendPart(String name, String mode, String status, Traffic traffic) {}
 
-    /**
-     * Servers that do the same.
-     *
-     * @param status {@code UP} or {@code DOWN}
-     * @param queued requests that wait for a server
-     * @param downtimeS how long it was down since the start, in seconds
-     */
+    /** Status of a backend. @param status {@code UP} or {@code DOWN} @param queued requests waiting for a server @param downtimeS total downtime since process start, in seconds */
     public record BackendPart(
             String name,
             String mode,
@@ -70,21 +43,12 @@ public record ProxyPart(
             long downtimeS,
             Traffic traffic,
             List<ServerPart> servers) {
-        /** Keeps a copy. */
         public BackendPart {
             servers = List.copyOf(servers);
         }
     }
 
-    /**
-     * A server.
-     *
-     * @param status as the statistics page has it: {@code UP}, {@code DOWN}, {@code UP 1/3}, {@code
-     *     MAINT}, {@code DRAIN}, {@code no check}
-     * @param check the last check in words, {@code L7OK/200 in 1ms}
-     * @param sinceS since when the status is so, in seconds
-     * @param responseMs mean of the last 1024 requests
-     */
+    /** Status of a server. @param status as on the statistics page: {@code UP}, {@code DOWN}, {@code UP 1/3}, {@code MAINT}, {@code DRAIN}, {@code no check} @param check the last check result, such as {@code L7OK/200 in 1ms} @param sinceS seconds since the last status change @param responseMs the mean response time of the last 1024 requests */
     public record ServerPart(
             String name,
             String address,

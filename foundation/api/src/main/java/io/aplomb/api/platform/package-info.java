@@ -1,8 +1,4 @@
-/**
- * How the whole platform stands at a moment, and what a person may do to it: the words between the
- * console and the processes of all machines. Nothing here is specific to a protocol. Lists are in
- * the order in which people expect them: of the configuration, or by name.
- */
+/** Platform status and operator actions, as exchanged between the console and the processes on all machines. These types are independent of any protocol. Lists are in configuration order or sorted by name. */
 @NullMarked
 package io.aplomb.api.platform;
 

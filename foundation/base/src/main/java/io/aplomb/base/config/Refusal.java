@@ -3,12 +3,13 @@ package io.aplomb.base.config;
 import io.aplomb.base.Diagnostic;
 import org.jspecify.annotations.Nullable;
 
-/** One line that cannot be honoured. Ends the reading of that line only; the next ones go on. */
+/** Signals an invalid configuration line. It aborts only that line; parsing continues with the next. */
 public final class Refusal extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    @SuppressWarnings("serial") // never serialised: it ends at the line it was thrown for
+    // never serialized: it is caught at the line for which it was thrown
+    @SuppressWarnings("serial")
     private final @Nullable Diagnostic diagnostic;
 
     public Refusal(Diagnostic diagnostic) {
@@ -16,13 +17,13 @@ public final class Refusal extends Exception {
         this.diagnostic = diagnostic;
     }
 
-    /** The diagnostics have the reason already. */
+    /** Creates an exception for an error that has already been reported. */
     public Refusal() {
         super(null, null, false, false);
         this.diagnostic = null;
     }
 
-    /** What to report; null when that is done. */
+    /** Returns the error to report, or null if it has already been reported. */
     public @Nullable Diagnostic diagnostic() {
         return diagnostic;
     }

@@ -1,17 +1,17 @@
 package io.aplomb.base.config;
 
-/** What this program does with a keyword. */
+/** Support status of a keyword. */
 public enum Status {
-    /** It does what the manual of the language says. */
+    /** It behaves as the original product's manual describes. */
     HONOURED,
-    /** It is honoured, but written otherwise today; the note gives that form. */
+    /** It is honoured, but has a newer form, which the note gives. */
     OBSOLETE,
-    /** It is read and has no effect; the note says why that is right. */
+    /** It is parsed but has no effect; the note explains why. */
     ACCEPTED,
-    /** The configuration is refused; the note says what to write instead. */
+    /** The configuration is rejected; the note suggests an alternative. */
     REFUSED;
 
-    /** Whether the compiler sees statements with such a keyword. */
+    /** Returns whether statements with this status reach the compiler. */
     public boolean isEffective() {
         return this == HONOURED || this == OBSOLETE;
     }

@@ -2,17 +2,10 @@ package io.aplomb.base.config;
 
 import io.aplomb.base.SourcePosition;
 
-/**
- * One word of a line, with quotes and escapes resolved.
- *
- * @param text in HAProxy's language one character for each octet
- * @param quoted whether any part of it was written in quotes
- * @param position of its first character as written, a quote included
- * @param width characters it takes as written
- */
+/** One token of a configuration line, with quotes and escapes resolved. @param text the text; in HAProxy's language, one char per byte @param quoted whether any part of it was quoted @param position the position of its first character in the source, including a quote @param width its length in the source, in characters */
 public record Word(String text, boolean quoted, SourcePosition position, int width) {
 
-    /** Whether the word is exactly this text. */
+    /** Returns whether the token equals the given text. */
     public boolean is(String other) {
         return text.equals(other);
     }

@@ -1,4 +1,4 @@
-/** What the readers of all languages share: words with positions, and how a reader complains. */
+/** Types shared by the parsers of all configuration languages: tokens with positions, and error signalling. */
 @NullMarked
 package io.aplomb.base.config;
 

@@ -4,12 +4,9 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
-/**
- * The 32-bit hashes HAProxy balances with ({@code hash-type}) and offers as converters: the same
- * octets give the same number here as there. Results are unsigned, 0 to 2^32-1.
- */
+/** The 32-bit hash functions that HAProxy uses for load balancing ({@code hash-type}) and as converters. Results are identical to HAProxy's and unsigned, from 0 to 2^32-1. */
 public enum KeyHash {
-    /** Of the sdbm database. */
+    /** Hash function of the sdbm database. */
     SDBM {
         @Override
         public long hash(byte[] key) {
@@ -20,7 +17,7 @@ public enum KeyHash {
             return hash & UNSIGNED;
         }
     },
-    /** By Daniel Bernstein, times 33. */
+    /** Daniel Bernstein's "times 33" hash function. */
     DJB2 {
         @Override
         public long hash(byte[] key) {
@@ -31,7 +28,7 @@ public enum KeyHash {
             return hash & UNSIGNED;
         }
     },
-    /** By Willy Tarreau, for HAProxy. */
+    /** Willy Tarreau's hash function for HAProxy. */
     WT6 {
         @Override
         public long hash(byte[] key) {
@@ -53,14 +50,14 @@ public enum KeyHash {
             return (first ^ second) & UNSIGNED;
         }
     },
-    /** As Ethernet, gzip and PNG use it. */
+    /** CRC-32 as used by Ethernet, gzip and PNG. */
     CRC32 {
         @Override
         public long hash(byte[] key) {
             return checksum(new CRC32(), key);
         }
     },
-    /** Castagnoli: RFC 4960 appendix B. */
+    /** CRC-32 with the Castagnoli polynomial (RFC 4960 appendix B). */
     CRC32C {
         @Override
         public long hash(byte[] key) {
@@ -70,18 +67,15 @@ public enum KeyHash {
 
     private static final long UNSIGNED = 0xFFFF_FFFFL;
 
-    /** The hash of these octets. */
+    /** Returns the hash of the key. */
     public abstract long hash(byte[] key);
 
-    /** The hash of these octets, spread over all bits by {@link #avalanche(long)}. */
+    /** Returns the hash of the key, mixed by {@link #avalanche(long)}. */
     public long avalancheHash(byte[] key) {
         return avalanche(hash(key));
     }
 
-    /**
-     * Spreads a 32-bit number over all bits: Bob Jenkins' full avalanche
-     * (burtleburtle.net/bob/hash/integer.html), then a product with a large prime, as HAProxy does.
-     */
+    /** Mixes a 32-bit number as HAProxy does: applies Bob Jenkins' full avalanche (burtleburtle.net/bob/hash/integer.html), then multiplies by a large prime. */
     public static long avalanche(long number) {
         int a = (int) number;
         a = a + 0x7ED55D16 + (a << 12);

@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** xxHash of 32 and 64 bits (github.com/Cyan4973/xxHash, doc/xxhash_spec.md). */
+/** Implementation of 32-bit and 64-bit xxHash (github.com/Cyan4973/xxHash, doc/xxhash_spec.md). */
 public final class XxHash {
 
     private static final int P1 = 0x9E3779B1;
@@ -26,7 +26,7 @@ public final class XxHash {
 
     private XxHash() {}
 
-    /** The 32-bit hash, 0 to 2^32-1. */
+    /** Returns the 32-bit hash, from 0 to 2^32-1. */
     public static long hash32(byte[] key, int seed) {
         int at = 0;
         int hash;
@@ -61,7 +61,7 @@ public final class XxHash {
         return (hash ^ (hash >>> 16)) & 0xFFFF_FFFFL;
     }
 
-    /** The 64-bit hash. */
+    /** Returns the 64-bit hash. */
     public static long hash64(byte[] key, long seed) {
         int at = 0;
         long hash;

@@ -1,4 +1,4 @@
-/** Hash functions over octets that other programs compute the same way. */
+/** Hash functions whose results match those of other programs. */
 @NullMarked
 package io.aplomb.base.hash;
 

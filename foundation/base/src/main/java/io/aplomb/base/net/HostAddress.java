@@ -2,24 +2,17 @@ package io.aplomb.base.net;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * An address as an interface bears it: with the length of its network's prefix, the host bits kept.
- *
- * @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
- */
+/** Interface address: an IP address with a prefix length, with the host bits preserved. @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6 */
 public record HostAddress(IpAddress ip, int prefixBits) {
 
-    /** Refuses a prefix longer than the address. */
+    /** Rejects a prefix length that is out of range for the address family. */
     public HostAddress {
         if (prefixBits < 0 || prefixBits > ip.widthBits()) {
             throw new IllegalArgumentException("prefix length out of range: " + prefixBits);
         }
     }
 
-    /**
-     * Reads {@code address} or {@code address/bits}; without bits the network is this one address.
-     * Null when the text is neither.
-     */
+    /** Parses {@code address} or {@code address/bits}. The prefix length defaults to the full address width. Returns null if the text is invalid. */
     public static @Nullable HostAddress parse(String text) {
         int slash = text.indexOf('/');
         IpAddress ip = IpAddress.parse(slash < 0 ? text : text.substring(0, slash));
@@ -37,7 +30,7 @@ public record HostAddress(IpAddress ip, int prefixBits) {
         return prefixBits > ip.widthBits() ? null : new HostAddress(ip, prefixBits);
     }
 
-    /** As {@code ip address} writes it, with the prefix length always. */
+    /** Returns the format of {@code ip address}, which always includes the prefix length. */
     @Override
     public String toString() {
         return ip + "/" + prefixBits;

@@ -22,40 +22,33 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
     /** The IPv6 loopback address ::1. */
     public static final IpAddress LOOPBACK_V6 = v6(0, 1);
 
-    /** Refuses bits outside the family's width. */
+    /** Rejects an IPv4 address with more than 32 bits. */
     public IpAddress {
         if (!v6 && (high != 0 || (low & ~V4_BITS) != 0)) {
             throw new IllegalArgumentException("an IPv4 address has 32 bits");
         }
     }
 
-    /** The IPv4 address of these 32 bits in network order. */
+    /** Returns the IPv4 address with these 32 bits in network order. */
     public static IpAddress v4(int bits) {
         return new IpAddress(false, 0, bits & V4_BITS);
     }
 
-    /** The IPv6 address of these two halves in network order. */
+    /** Returns the IPv6 address with these two halves in network order. */
     public static IpAddress v6(long high, long low) {
         return new IpAddress(true, high, low);
     }
 
-    /**
-     * The address of 4 or 16 octets in network order.
-     *
-     * @throws IllegalArgumentException for any other length
-     */
+    /** Returns the address for 4 or 16 bytes in network order. @throws IllegalArgumentException for any other length */
     public static IpAddress ofBytes(byte[] octets) {
         return switch (octets.length) {
             case 4 -> new IpAddress(false, 0, bits(octets, 0, 4));
             case 16 -> new IpAddress(true, bits(octets, 0, 8), bits(octets, 8, 8));
-            default -> throw new IllegalArgumentException("4 or 16 octets, not " + octets.length);
+            default -> throw new IllegalArgumentException("expected 4 or 16 bytes, got " + octets.length);
         };
     }
 
-    /**
-     * Reads a literal address: dotted IPv4 of four numbers, or IPv6 (RFC 4291 section 2.2),
-     * brackets allowed around the latter. Null when the text is anything else.
-     */
+    /** Parses a literal address: dotted-quad IPv4, or IPv6 (RFC 4291 section 2.2) with optional brackets. Returns null if the text is invalid. */
     public static @Nullable IpAddress parse(String text) {
         if (text.indexOf(':') < 0) {
             return IpText.parseV4(text);
@@ -66,12 +59,12 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return IpText.parseV6(text);
     }
 
-    /** How many bits the family has: 32 or 128. */
+    /** Returns the address width: 32 or 128. */
     public int widthBits() {
         return v6 ? 128 : 32;
     }
 
-    /** The octets in network order: 4 or 16 of them. */
+    /** Returns the 4 or 16 bytes of the address in network order. */
     public byte[] toBytes() {
         byte[] octets = new byte[v6 ? 16 : 4];
         for (int i = 0; i < octets.length; i++) {
@@ -81,15 +74,12 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return octets;
     }
 
-    /** The 32 bits of an IPv4 address in network order; the last 32 bits of an IPv6 one. */
+    /** Returns the bits of an IPv4 address, or the last 32 bits of an IPv6 address, in network order. */
     public int lowBits() {
         return (int) low;
     }
 
-    /**
-     * This address as IPv4: itself, or the IPv4 address inside ::ffff:a.b.c.d, ::a.b.c.d or a 6to4
-     * address 2002:aabb:ccdd::. Null when there is none.
-     */
+    /** Returns this address if it is IPv4, otherwise the IPv4 address embedded in ::ffff:a.b.c.d, ::a.b.c.d or the 6to4 address 2002:aabb:ccdd::. Returns null if none is embedded. */
     public @Nullable IpAddress toV4() {
         if (!v6) {
             return this;
@@ -100,17 +90,17 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return high >>> 48 == 0x2002 ? v4((int) (high >>> 16)) : null;
     }
 
-    /** This address as IPv6: itself, or ::ffff:a.b.c.d. */
+    /** Returns this address if it is IPv6, otherwise ::ffff:a.b.c.d. */
     public IpAddress toV6() {
         return v6 ? this : v6(0, V4_MAPPED_PREFIX | low);
     }
 
-    /** Whether it is of 127.0.0.0/8 or ::1. */
+    /** Returns whether the address is in 127.0.0.0/8 or is ::1. */
     public boolean isLoopback() {
         return v6 ? high == 0 && low == 1 : low >>> 24 == 127;
     }
 
-    /** Keeps the first bits and clears the rest. */
+    /** Keeps the first {@code prefixBits} bits and clears the rest. */
     public IpAddress masked(int prefixBits) {
         if (!v6) {
             return new IpAddress(false, 0, low & leading(prefixBits + 32) & V4_BITS);
@@ -123,7 +113,7 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return new IpAddress(v6, high & mask.high, low & mask.low);
     }
 
-    /** Network order, IPv4 before IPv6. */
+    /** Orders numerically, with IPv4 before IPv6. */
     @Override
     public int compareTo(IpAddress other) {
         if (v6 != other.v6) {
@@ -133,18 +123,18 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return byHigh != 0 ? byHigh : Long.compareUnsigned(low, other.low);
     }
 
-    /** The usual text: dotted IPv4, or the IPv6 form of RFC 5952. */
+    /** Returns dotted-quad IPv4 or the RFC 5952 form of IPv6. */
     @Override
     public String toString() {
         return v6 ? IpText.formatV6(this) : IpText.formatV4((int) low);
     }
 
-    /** The octets as upper-case hexadecimal digits, as log formats with the X flag print them. */
+    /** Returns the bytes as upper-case hexadecimal digits, as log formats with the X flag print them. */
     public String toHex() {
         return HexFormat.of().withUpperCase().formatHex(toBytes());
     }
 
-    /** A mask of the first bits of a 64-bit word; 0 and 64 are the ends of its useful range. */
+    /** Returns a 64-bit mask with the first {@code count} bits set. The count is clamped to 0..64. */
     private static long leading(int count) {
         if (count <= 0) {
             return 0;

@@ -2,12 +2,7 @@ package io.aplomb.base.net;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A network: an address and how many of its first bits count. Immutable; the host bits are cleared.
- *
- * @param address the first address of the network
- * @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6
- */
+/** Immutable IP network: an address with its host bits cleared, and a prefix length. @param address the first address of the network @param prefixBits 0 to 32 for IPv4, 0 to 128 for IPv6 */
 public record IpNetwork(IpAddress address, int prefixBits) {
 
     /** Clears the host bits. */
@@ -18,16 +13,12 @@ public record IpNetwork(IpAddress address, int prefixBits) {
         address = address.masked(prefixBits);
     }
 
-    /** The network of one address. */
+    /** Returns the network that contains only this address. */
     public static IpNetwork of(IpAddress address) {
         return new IpNetwork(address, address.widthBits());
     }
 
-    /**
-     * Reads {@code address}, {@code address/bits} or {@code address/dotted-mask}. An IPv4 address
-     * may leave out zero octets before its last one, as HAProxy's patterns do (manual section
-     * 7.1.6): {@code 10.12/8} is {@code 10.0.0.12/8}. Null when the text is none of these.
-     */
+    /** Parses {@code address}, {@code address/bits} or {@code address/dotted-mask}. As in HAProxy's patterns (manual section 7.1.6), an IPv4 address may omit zero bytes before its last one: {@code 10.12/8} is {@code 10.0.0.12/8}. Returns null if the text is invalid. */
     public static @Nullable IpNetwork parse(String text) {
         int slash = text.indexOf('/');
         String host = slash < 0 ? text : text.substring(0, slash);
@@ -39,11 +30,7 @@ public record IpNetwork(IpAddress address, int prefixBits) {
         return bits < 0 ? null : new IpNetwork(address, bits);
     }
 
-    /**
-     * Whether the address lies inside. Across families it compares as HAProxy does: an IPv6 address
-     * is first turned to IPv4 for an IPv4 network where it carries one, an IPv4 address to
-     * ::ffff:a.b.c.d for an IPv6 network.
-     */
+    /** Returns whether the network contains the address. Mixed families are compared as in HAProxy: an IPv4 network is matched against the IPv4 address embedded in an IPv6 address, if any, and an IPv6 network against the ::ffff:a.b.c.d form of an IPv4 address. */
     public boolean contains(IpAddress candidate) {
         IpAddress comparable = address.v6() ? candidate.toV6() : candidate.toV4();
         return comparable != null && comparable.masked(prefixBits).equals(address);
@@ -67,7 +54,7 @@ public record IpNetwork(IpAddress address, int prefixBits) {
         return IpAddress.parse(full.toString());
     }
 
-    /** The prefix length a mask stands for, or -1 when it is not one. */
+    /** Returns the prefix length for a mask, or -1 if the mask is invalid. */
     private static int maskBits(String mask, IpAddress address) {
         if (mask.indexOf('.') >= 0 && !address.v6()) {
             IpAddress dotted = IpAddress.parse(mask);

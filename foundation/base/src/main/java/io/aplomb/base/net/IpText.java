@@ -2,7 +2,7 @@ package io.aplomb.base.net;
 
 import org.jspecify.annotations.Nullable;
 
-/** Text forms of addresses: RFC 4291 section 2.2 read, RFC 5952 written. */
+/** Parser (RFC 4291 section 2.2) and formatter (RFC 5952) for IP address literals. */
 final class IpText {
 
     private static final int GROUPS = 8;
@@ -96,7 +96,7 @@ final class IpText {
         return value > 255 ? -1 : value;
     }
 
-    /** The 16-bit groups of colon-separated hexadecimal, the last of which may be dotted IPv4. */
+    /** Parses colon-separated hexadecimal 16-bit groups. The last field may be dotted IPv4. */
     private static int @Nullable [] groups(String text) {
         if (text.isEmpty()) {
             return new int[0];

@@ -1,6 +1,4 @@
-/**
- * Internet addresses as immutable values: parsing, text forms, networks. Nothing resolves a name.
- */
+/** Immutable IP addresses and networks, with parsing and formatting. Performs no name resolution. */
 @NullMarked
 package io.aplomb.base.net;
 

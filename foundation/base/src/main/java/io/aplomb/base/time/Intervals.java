@@ -3,16 +3,10 @@ package io.aplomb.base.time;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Intervals and time-outs as operations write them: {@code 10} (seconds), {@code 30s}, {@code
- * 500ms}, {@code 2min}, {@code 1h}, {@code PT1M30S}.
- *
- * <p>A unit is known by its first letters (s, ms, us, m, h, in any case) and a fraction is dropped,
- * as Pacemaker does; see {@link IsoTimes#durationSeconds} for what an ISO 8601 duration amounts to.
- */
+/** Parser for operation intervals and timeouts: {@code 10} (seconds), {@code 30s}, {@code 500ms}, {@code 2min}, {@code 1h}, {@code PT1M30S}. <p>As in Pacemaker, a unit is recognized by its first letters (s, ms, us, m, h, case-insensitive) and a fraction is dropped. See {@link IsoTimes#durationSeconds} for ISO 8601 durations. */
 public final class Intervals {
 
-    /** The longest interval: what 32 bits without a sign hold, in milliseconds. */
+    /** The maximum interval in milliseconds: the largest unsigned 32-bit value. */
     public static final long MAX_MS = 4_294_967_295L;
 
     private static final String NUMBER = "0123456789.";
@@ -20,12 +14,12 @@ public final class Intervals {
 
     private Intervals() {}
 
-    /** The interval in milliseconds, at most {@link #MAX_MS}; 0 where absent or invalid. */
+    /** Returns the interval in milliseconds, capped at {@link #MAX_MS}; 0 if absent or invalid. */
     public static long millis(@Nullable String text) {
         return parse(text).orElse(0);
     }
 
-    /** The interval in milliseconds, at most {@link #MAX_MS}; 0 where absent, empty if invalid. */
+    /** Returns the interval in milliseconds, capped at {@link #MAX_MS}; 0 if absent, empty if invalid. */
     public static OptionalLong parse(@Nullable String text) {
         if (text == null) {
             return OptionalLong.of(0);
@@ -40,10 +34,7 @@ public final class Intervals {
         return millis < 0 ? OptionalLong.empty() : OptionalLong.of(Math.min(millis, MAX_MS));
     }
 
-    /**
-     * A time-out or delay in milliseconds, ISO 8601 not allowed; -1 where absent or invalid. Cut to
-     * {@link Long#MAX_VALUE}.
-     */
+    /** Returns a timeout or delay in milliseconds, capped at {@link Long#MAX_VALUE}; -1 if absent or invalid. ISO 8601 is not accepted. */
     public static long timeoutMillis(@Nullable String text) {
         if (text == null) {
             return -1;

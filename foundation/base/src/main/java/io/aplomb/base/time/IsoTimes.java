@@ -15,19 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * ISO 8601 times and durations in the forms that cluster configurations use, read as leniently as
- * Pacemaker reads them.
- *
- * <p>Dates: {@code 2019-09-20}, {@code 20190920}, {@code 2019-263}, {@code 2019-W38-5}, {@code
- * epoch}. A time follows a space or a T: {@code 15:10:52}, {@code 151052}, {@code 15:10}, {@code
- * 15}; {@code 24:00:00} is the next day. Then, after a <em>space</em>, the distance from UTC:
- * {@code +02:00}, {@code -0500}; or {@code Z} anywhere. Without it a time is in the local zone, but
- * a date alone is midnight UTC. A time alone is one of today.
- *
- * <p>Sources: ISO 8601; the forms and the rules on zones were compared with {@code iso8601 -d} of
- * Pacemaker 2.1.5.
- */
+/** Parser for the ISO 8601 times and durations of cluster configurations, as lenient as Pacemaker's. <p>Dates: {@code 2019-09-20}, {@code 20190920}, {@code 2019-263}, {@code 2019-W38-5}, {@code epoch}. A time follows a space or a T: {@code 15:10:52}, {@code 151052}, {@code 15:10}, {@code 15}; {@code 24:00:00} is the next day. A UTC offset follows after a <em>space</em> ({@code +02:00}, {@code -0500}), or is {@code Z} in any position. Without an offset a time is in the local zone, but a date alone is midnight UTC. A time alone refers to today. <p>Sources: ISO 8601; the forms and zone rules were compared with {@code iso8601 -d} of Pacemaker 2.1.5. */
 public final class IsoTimes {
 
     private static final String NUMBER = "\\s*([+-]?\\d{1,9})";
@@ -54,26 +42,17 @@ public final class IsoTimes {
 
     private static final int DAY_SECONDS = 86_400;
 
-    /** The parts of a duration as written; months and years have no length of their own. */
+    /** The fields of a duration as written, because months and years have no fixed length. */
     private record Duration(long years, long months, long days, long seconds) {}
 
     private IsoTimes() {}
 
-    /**
-     * The time a text stands for, empty where it stands for none.
-     *
-     * @param today gives the date to a time without one; its offset is the local zone
-     */
+    /** Parses a time; empty if the text is invalid. @param today supplies the date if the text has none; its offset is the local zone */
     public static Optional<OffsetDateTime> parse(String text, OffsetDateTime today) {
         return parse(text, today, today.getOffset());
     }
 
-    /**
-     * The time a text stands for, empty where it stands for none.
-     *
-     * @param today gives the date to a time without one
-     * @param localZone the zone of a time that names none
-     */
+    /** Parses a time; empty if the text is invalid. @param today supplies the date if the text has none @param localZone the zone if the text has none */
     public static Optional<OffsetDateTime> parse(
             String text, OffsetDateTime today, ZoneOffset localZone) {
         try {
@@ -103,13 +82,7 @@ public final class IsoTimes {
         }
     }
 
-    /**
-     * The seconds of a duration such as {@code P1Y2M3DT4H}, empty where it is none. A part may
-     * stand in any order; without a T, M means months, but H and S are known.
-     *
-     * <p>As in Pacemaker 2.1.5, which counts from the first day of the first year, the first year
-     * and the first day add nothing: {@code P1D} is 0, {@code P2D} one day, {@code P1M} 30 days.
-     */
+    /** Returns the seconds in a duration such as {@code P1Y2M3DT4H}; empty if it is invalid. Fields may appear in any order. Without a T, M means months, but H and S are still accepted. <p>As in Pacemaker 2.1.5, which counts from day 1 of year 1, the first year and the first day add nothing: {@code P1D} is 0, {@code P2D} one day, {@code P1M} 30 days. */
     public static OptionalLong durationSeconds(String text) {
         Duration duration = duration(text);
         if (duration == null) {
@@ -117,7 +90,7 @@ public final class IsoTimes {
         }
         long days = 30 * Math.max(0, duration.months()) + Math.max(0, duration.days() - 1);
         if (duration.years() > 1) {
-            // the days of the years 1 up to the one before this
+            // The days of all preceding years, starting at year 1.
             long years = duration.years() - 1;
             days += 365 * years + years / 4 - years / 100 + years / 400;
         }
@@ -140,7 +113,7 @@ public final class IsoTimes {
         return week.matches() ? ofWeek(number(week, 1), number(week, 2), number(week, 3)) : null;
     }
 
-    /** The week with the fourth of January is the first. */
+    /** Returns the date of an ISO week day. Week 1 contains January 4. */
     private static LocalDate ofWeek(int year, int week, int day) {
         LocalDate monday =
                 LocalDate.of(year, 1, 4).with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
@@ -149,7 +122,7 @@ public final class IsoTimes {
                         .with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
         LocalDate found = monday.plusWeeks(week - 1L);
         if (day < 1 || day > 7 || !found.isBefore(nextYear)) {
-            throw new DateTimeException("no such day of a week");
+            throw new DateTimeException("invalid week date");
         }
         return found.plusDays(day - 1L);
     }
@@ -170,7 +143,7 @@ public final class IsoTimes {
                 date.plusDays(seconds.getAsInt() / DAY_SECONDS)
                         .atTime(LocalTime.ofSecondOfDay(seconds.getAsInt() % DAY_SECONDS));
         if (Math.abs(offset.getAsInt()) > ZoneOffset.MAX.getTotalSeconds()) {
-            // no zone is so far from UTC, but the point in time is well defined
+            // The offset exceeds every real zone, but the instant is well defined.
             return Optional.of(local.minusSeconds(offset.getAsInt()).atOffset(ZoneOffset.UTC));
         }
         return Optional.of(local.atOffset(ZoneOffset.ofTotalSeconds(offset.getAsInt())));
@@ -188,7 +161,7 @@ public final class IsoTimes {
         return bare ? secondsOfDay(text) : OptionalInt.of(0);
     }
 
-    /** Up to 86,400, for 24:00:00; an empty text is midnight. */
+    /** Returns the second of the day, up to 86,400 for 24:00:00. An empty text is midnight. */
     private static OptionalInt secondsOfDay(String text) {
         if (text.isBlank()) {
             return OptionalInt.of(0);

@@ -5,10 +5,7 @@ import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Numbers as the C library reads them: white space before, then the longest piece that is a number,
- * whatever follows it ignored. Configurations rely on it ({@code 5000ms} where 5000 is meant).
- */
+/** Number parser with the semantics of the C library: skips leading whitespace, reads the longest valid prefix and ignores the rest. Configurations rely on this, for example {@code 5000ms} for 5000. */
 public final class Numbers {
 
     private static final Pattern DECIMAL =
@@ -21,21 +18,15 @@ public final class Numbers {
             Pattern.compile("\\s*([+-]?)(inf(?:inity)?|nan)", Pattern.CASE_INSENSITIVE);
     private static final Pattern ZERO = Pattern.compile("[0.eE]*");
 
-    /**
-     * The whole number at the start of a text.
-     *
-     * @param value cut to what 64 bits hold; 0 where there is none
-     * @param end the index behind the last digit, 0 where there is none
-     * @param clipped the number in the text was larger or smaller
-     */
+    /** The integer at the start of a text. @param value clamped to 64 bits; 0 if there is no number @param end the index after the last digit; 0 if there is no number @param clipped whether the value was clamped */
     public record Whole(long value, int end, boolean clipped) {
 
-        /** A number was there. */
+        /** Returns whether a number was present. */
         public boolean found() {
             return end > 0;
         }
 
-        /** A number was there and fits. */
+        /** Returns whether a number was present and fits in 64 bits. */
         public boolean exact() {
             return found() && !clipped;
         }
@@ -43,12 +34,12 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** The whole number at the start of this text, as strtoll(3) to base 10 reads it. */
+    /** Parses the integer at the start of the text, like strtoll(3) in base 10. */
     public static Whole whole(String text) {
         return whole(text, 0);
     }
 
-    /** The whole number that starts at this index. */
+    /** Parses the integer that starts at the given index. */
     public static Whole whole(String text, int from) {
         int at = from;
         while (at < text.length() && isSpace(text.charAt(at))) {
@@ -63,7 +54,7 @@ public final class Numbers {
         boolean clipped = false;
         for (; at < text.length() && isDigit(text.charAt(at)); at++) {
             int digit = text.charAt(at) - '0';
-            // counted downwards: the smallest long has no positive counterpart
+            // Accumulate negatively, because the smallest long has no positive counterpart.
             if (clipped || value < (Long.MIN_VALUE + digit) / 10) {
                 clipped = true;
             } else {
@@ -79,10 +70,7 @@ public final class Numbers {
         return new Whole(negative ? value : -value, at, false);
     }
 
-    /**
-     * The number at the start of this text as strtod(3) reads it; empty where there is none, or
-     * where it is too large or too small for a double.
-     */
+    /** Parses the number at the start of the text, like strtod(3). Empty if there is none, or if it overflows or underflows a double. */
     public static OptionalDouble real(String text) {
         Matcher notFinite = NOT_FINITE.matcher(text);
         if (notFinite.lookingAt()) {
@@ -115,7 +103,7 @@ public final class Numbers {
         return c >= '0' && c <= '9';
     }
 
-    /** As isspace(3) in the C locale. */
+    /** Matches isspace(3) in the C locale. */
     static boolean isSpace(char c) {
         return c == ' ' || (c >= '\t' && c <= '\r');
     }

@@ -7,22 +7,20 @@ import java.time.temporal.IsoFields;
 import java.util.Locale;
 import java.util.TimeZone;
 
-/** A format of strftime(3) in the C locale. A conversion it does not know is printed as written. */
+/** Formatter for strftime(3) patterns in the C locale. Unknown conversions are copied unchanged. */
 public final class Strftime {
 
-    /** Of glibc: no padding, padding with blanks, with zeros, upper case. */
+    /** glibc's flags: no padding, pad with spaces, pad with zeros, upper case. */
     private static final String FLAGS = "-_0^";
 
     private final String format;
 
-    /**
-     * @param format as strftime(3) has it
-     */
+    /** Creates a formatter for a strftime(3) pattern. */
     public Strftime(String format) {
         this.format = format;
     }
 
-    /** The date as the format wants it. */
+    /** Formats the date. */
     public String format(ZonedDateTime date) {
         StringBuilder out = new StringBuilder(format.length() + 16);
         append(format, date, out);
@@ -130,7 +128,7 @@ public final class Strftime {
         return date.getHour() % 12 == 0 ? 12 : date.getHour() % 12;
     }
 
-    /** Weeks since the first of that day in the year; the days before it are week 0. */
+    /** Returns the week number, where week 1 starts on the year's first {@code first}. Earlier days are in week 0. */
     private static int week(ZonedDateTime date, DayOfWeek first) {
         int sinceFirst = Math.floorMod(date.getDayOfWeek().getValue() - first.getValue(), 7);
         return (date.getDayOfYear() - 1 + 7 - sinceFirst) / 7;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Values observed on HAProxy 2.6.12, whose converters carry the same names. */
+/** Tests against values observed from the converters of the same names in HAProxy 2.6.12. */
 final class XxHashTest {
 
     private static final byte[] SHORT = "abc".getBytes(StandardCharsets.US_ASCII);

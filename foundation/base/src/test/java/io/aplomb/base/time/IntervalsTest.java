@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The expected values of intervals were seen in operation keys of Pacemaker 2.1.5. */
+/** The expected intervals were observed in the operation keys of Pacemaker 2.1.5. */
 final class IntervalsTest {
 
     @ParameterizedTest

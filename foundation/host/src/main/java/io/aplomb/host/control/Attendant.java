@@ -9,35 +9,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What a process does at its desk. Every method may be called from any thread, and may block. */
+/** The operations that a process offers on its control socket. Every method is thread-safe and may block. */
 public interface Attendant {
 
-    /** How it stands now. */
+    /** Returns the current status. */
     ProcessPart part() throws IOException;
 
-    /**
-     * Does what a person wants.
-     *
-     * @param author who it is
-     * @return empty where the action is about nothing that this process has
-     */
+    /** Executes an operator action. @param author the user who requested it @return empty if this process does not have the action's target */
     Optional<Outcome> act(Action action, String author) throws IOException;
 
-    /**
-     * Takes its configuration files up again, or leaves all as it is; the outcome says what is
-     * wrong with them.
-     */
+    /** Reloads the configuration files. On failure nothing changes, and the outcome describes the errors. */
     Outcome reload() throws IOException;
 
-    /**
-     * Whether it would take its configuration up with other octets in one of its files, by the same
-     * reader; nothing changes.
-     *
-     * @param file one of {@link ProcessPart#configuration}
-     */
+    /** Validates the configuration with new content for one of its files, using the same parser as a reload. Changes nothing. @param file one of {@link ProcessPart#configuration} */
     Outcome check(Path file, byte[] octets) throws IOException;
 
-    /** What it has logged last, oldest first. */
+    /** Returns the recent log lines, oldest first. */
     default List<LogLine> log() {
         return RecentLines.all();
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A caller who keeps what is printed; there is nobody to ask, and no files are read or written. */
+/** A non-interactive caller that buffers a command's output. It answers no prompts and provides no file access. */
 public final class Captured implements Caller {
 
     private final AdminRequest request;
@@ -25,19 +25,10 @@ public final class Captured implements Caller {
         this.request = request;
     }
 
-    /**
-     * What came of a command line.
-     *
-     * @param code the exit code
-     */
+    /** The result of a command. @param code the exit code */
     public record Answer(int code, String output, String errors) {}
 
-    /**
-     * Has a process carry out a command line.
-     *
-     * @param environment the variables that mean something to it
-     * @throws IOException where nobody answers, or not to the end
-     */
+    /** Runs a command in the process behind a socket. @param environment the variables to pass to the command @throws IOException if the process does not respond, or the response is incomplete */
     public static Answer ask(Path socket, List<String> words, Map<String, String> environment)
             throws IOException {
         Captured caller = new Captured(new AdminRequest(words, environment, 0, 0));
@@ -65,12 +56,12 @@ public final class Captured implements Caller {
 
     @Override
     public byte[] readFile(String path) throws IOException {
-        throw new IOException("there are no files here");
+        throw new IOException("file access is not available here");
     }
 
     @Override
     public void writeFile(String path, byte[] content) throws IOException {
-        throw new IOException("there are no files here");
+        throw new IOException("file access is not available here");
     }
 
     @Override

@@ -15,39 +15,33 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Where one process is asked: the socket {@code COMPONENT-PID.sock} in the run folder. It is opened
- * while the process still has the rights that it began with; whoever it is later, those who could
- * ask it go on to.
- */
+/** The control socket of one process: {@code COMPONENT-PID.sock} in the runtime directory. It is opened before the process drops privileges, so the same users can connect afterwards. */
 public final class Desk implements AutoCloseable {
 
-    /** How does it stand? Answered by a {@link ProcessPart}. */
+    /** Requests the status. The response is a {@link ProcessPart}. */
     static final String PART = "part";
 
-    /** Do this, for that person. Answered by an {@link Outcome}, or with {@link #NOT_MINE}. */
+    /** Executes an action for a user. The response is an {@link Outcome}, or exit code {@link #NOT_MINE}. */
     static final String ACT = "act";
 
-    /** Take the configuration up again. Answered by an {@link Outcome}. */
+    /** Reloads the configuration. The response is an {@link Outcome}. */
     static final String RELOAD = "reload";
 
-    /**
-     * Would you take these octets, one a character, for that file? Answered by an {@link Outcome}.
-     */
+    /** Validates new content for a file, passed as one character per byte. The response is an {@link Outcome}. */
     static final String CHECK = "check";
 
-    /** What have you logged? Answered by an array of {@link LogLine}. */
+    /** Requests the recent log lines. The response is an array of {@link LogLine}. */
     static final String LOG_LINES = "log";
 
     static final int OK = 0;
     static final int FAILED = 1;
 
-    /** The action is about nothing that the process has. */
+    /** The process does not have the action's target. */
     static final int NOT_MINE = 2;
 
-    private static final Logger LOG = LoggerFactory.getLogger("aplomb.desk");
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.control");
 
-    /** Processes of one number: containers that share the folder, tests in one process. */
+    /** Several sockets can have one PID: containers that share the directory, or tests in one JVM. */
     private static final int MAX_OF_A_NUMBER = 64;
 
     private final @Nullable AdminServer server;
@@ -56,13 +50,7 @@ public final class Desk implements AutoCloseable {
         this.server = server;
     }
 
-    /**
-     * Opens one. Where that cannot be, the console does not see the process, which runs
-     * nevertheless.
-     *
-     * @param component what the process is: {@code proxy}, {@code vrrp}, {@code cluster}, {@code
-     *     mon}
-     */
+    /** Opens the control socket. If that fails, the process keeps running but is invisible to the console. @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon} */
     public static Desk open(
             Map<String, String> environment, String component, Attendant attendant) {
         try {
@@ -119,7 +107,7 @@ public final class Desk implements AutoCloseable {
                             LOG.info("{} by {}: {}", action, words.get(2), outcome.get().text());
                             yield outcome.get();
                         }
-                        default -> throw new IOException("this process is of another version");
+                        default -> throw new IOException("unknown request; this process runs another version");
                     };
             if (answer instanceof Integer code) {
                 return code;
@@ -138,8 +126,9 @@ public final class Desk implements AutoCloseable {
             try {
                 server.close();
             } catch (IOException notAllowed) {
-                // It has become another user. Whoever comes next takes the socket away.
-                LOG.debug("a socket stays: {}", notAllowed.getMessage());
+                // The process has changed its user. The next process of this component removes the
+                // socket.
+                LOG.debug("cannot remove the control socket: {}", notAllowed.getMessage());
             }
         }
     }

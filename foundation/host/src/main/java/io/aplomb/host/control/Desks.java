@@ -15,20 +15,18 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
-/** The processes of this machine, found by their desks. Any thread. */
+/** Finds this machine's Aplomb processes by their control sockets and sends them requests. Thread-safe. */
 public final class Desks {
 
-    /** They answer in some milliseconds; one that is stopped must not hold the others up. */
+    /** Processes respond within milliseconds; a suspended one must not delay the others. */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    /** Another machine takes an address over, a configuration is read again. */
+    /** Long enough for a virtual IP handover or a reload. */
     private static final Duration DEED = Duration.ofSeconds(30);
 
     private final Supplier<List<Path>> folders;
 
-    /**
-     * @param environment says where they are
-     */
+    /** @param environment locates the runtime directories */
     public Desks(Map<String, String> environment) {
         this(() -> RunFolder.all(environment));
     }
@@ -37,12 +35,12 @@ public final class Desks {
         this.folders = folders;
     }
 
-    /** Those of this user alone, where others are not to be believed. */
+    /** Returns a view of the current user's processes only, for callers that must not trust other users. */
     public static Desks own(Map<String, String> environment) {
         return new Desks(() -> RunFolder.of(environment).stream().toList());
     }
 
-    /** How all stand that answer, by component and number. */
+    /** Returns the status of every process that responds, ordered by socket name. */
     public List<ProcessPart> parts() {
         List<Callable<ProcessPart>> questions = new ArrayList<>();
         for (Path socket : sockets()) {
@@ -51,7 +49,7 @@ public final class Desks {
         return Together.ask(questions, LOOK).stream().flatMap(Optional::stream).toList();
     }
 
-    /** The components of which nothing is left but the desks of dead processes. */
+    /** Returns the components that have only stale sockets of dead processes. */
     public List<String> dead() {
         Map<String, Boolean> allLeft = new TreeMap<>();
         for (Path socket : sockets()) {
@@ -64,12 +62,7 @@ public final class Desks {
                 .toList();
     }
 
-    /**
-     * Has everybody do something whom it is about.
-     *
-     * @param author who wants it
-     * @return what came of it; empty where it is about nothing on this machine
-     */
+    /** Sends an action to every process and combines the results of those it applies to. @param author the user who requested it @return empty if it applies to nothing on this machine */
     public Optional<Outcome> act(Action action, String author) {
         List<String> words = List.of(Desk.ACT, PlatformJson.write(action), author);
         List<Callable<Optional<Outcome>>> questions = new ArrayList<>();
@@ -83,7 +76,7 @@ public final class Desks {
                         .toList());
     }
 
-    /** Several outcomes as one, which is done when all are; empty for none. */
+    /** Combines outcomes into one that is done only if all are; empty if there are none. */
     public static Optional<Outcome> together(List<Outcome> outcomes) {
         if (outcomes.isEmpty()) {
             return Optional.empty();
@@ -95,26 +88,18 @@ public final class Desks {
                                 "\n", outcomes.stream().map(Outcome::text).distinct().toList())));
     }
 
-    /**
-     * Has a process take its configuration up again.
-     *
-     * @throws IOException where no process of that number answers
-     */
+    /** Makes a process reload its configuration. @throws IOException if no process with that PID responds */
     public Outcome reload(long processId) throws IOException {
         return ask(socket(processId), List.of(Desk.RELOAD), Outcome.class);
     }
 
-    /**
-     * Whether a process would take its configuration up with other octets in one of its files.
-     *
-     * @throws IOException where no process of that number answers
-     */
+    /** Asks a process to validate new content for one of its configuration files. @throws IOException if no process with that PID responds */
     public Outcome check(long processId, Path file, byte[] octets) throws IOException {
         String text = new String(octets, StandardCharsets.ISO_8859_1);
         return ask(socket(processId), List.of(Desk.CHECK, file.toString(), text), Outcome.class);
     }
 
-    /** What a process has logged last, oldest first. */
+    /** Returns a process's recent log lines, oldest first. */
     public List<LogLine> log(long processId) throws IOException {
         return List.of(ask(socket(processId), List.of(Desk.LOG_LINES), LogLine[].class));
     }
@@ -134,7 +119,7 @@ public final class Desks {
                 .toList();
     }
 
-    /** One that cannot answer has failed: somebody is to know. */
+    /** Sends an action to one process. An error response counts as a failed outcome, so that it is reported. */
     private static Optional<Outcome> outcome(Path socket, List<String> words) throws IOException {
         Captured.Answer answer = Captured.ask(socket, words, Map.of());
         return switch (answer.code()) {

@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sockets in a run folder, and those among them that killed processes left. */
+/** Lists the control sockets in a runtime directory and detects stale ones left by killed processes. */
 final class Leftovers {
 
-    private static final Logger LOG = LoggerFactory.getLogger("aplomb.desk");
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.control");
 
     private static final Pattern NAME = Pattern.compile("[a-z]+-([0-9]{1,18})(\\.[0-9]+)?\\.sock");
 
-    /** More processes than these are not looked at. */
+    /** Further sockets are ignored. */
     private static final int MAX_SOCKETS = 256;
 
     private Leftovers() {}
 
-    /** The sockets of a folder by name; none of one that is not there. */
+    /** Returns the sockets in a directory, sorted by name; empty if the directory does not exist. */
     static List<Path> sockets(Path folder) {
         List<Path> sockets = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "*.sock")) {
@@ -42,26 +42,26 @@ final class Leftovers {
         return sockets;
     }
 
-    /** Takes away what killed processes of a component left; the others still tell of a death. */
+    /** Removes the stale sockets of one component. Those of other components remain as evidence that they died. */
     static void sweep(Path folder, String component) {
         for (Path socket : sockets(folder)) {
             if (component(socket).equals(component) && isLeft(socket)) {
                 try {
                     boolean _ = Files.deleteIfExists(socket);
                 } catch (IOException notAllowed) {
-                    LOG.debug("{} stays: {}", socket, notAllowed.getMessage());
+                    LOG.debug("cannot remove {}: {}", socket, notAllowed.getMessage());
                 }
             }
         }
     }
 
-    /** Whether its process is no more. */
+    /** Returns whether the socket's process no longer exists. */
     static boolean isLeft(Path socket) {
-        // One that is just being opened refuses connections for a moment, and is alive.
+        // Check the PID too: a live socket refuses connections briefly while it is being opened.
         return ProcessHandle.of(number(socket)).isEmpty() && refuses(socket);
     }
 
-    /** What the process of one of {@link #sockets} is. */
+    /** Returns the component name of one of the {@link #sockets}. */
     static String component(Path socket) {
         String name = String.valueOf(socket.getFileName());
         return name.substring(0, name.indexOf('-'));
@@ -77,7 +77,7 @@ final class Leftovers {
         }
     }
 
-    /** Of the process that it belongs to; -1 for any other file. */
+    /** Returns the PID in a socket's name, or -1 for any other file. */
     static long number(Path socket) {
         Matcher name = NAME.matcher(String.valueOf(socket.getFileName()));
         return name.matches() ? Long.parseLong(name.group(1)) : -1;

@@ -3,18 +3,10 @@ package io.aplomb.host.control;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * Something that every machine does for the console, wherever that runs: here it is called, on
- * other machines by their cluster's daemon. Any thread; may block for some seconds.
- */
+/** An RPC service that every machine provides to the console. It is called directly on the local machine, and through the cluster daemon on others. Thread-safe; may block for several seconds. */
 @FunctionalInterface
 public interface MachineService {
 
-    /**
-     * Answers.
-     *
-     * @param words of the question, without the name of the service
-     * @throws IOException why not, for a person
-     */
+    /** Handles a request. @param words the request without the service name @throws IOException with a message for the operator */
     String answer(List<String> words) throws IOException;
 }

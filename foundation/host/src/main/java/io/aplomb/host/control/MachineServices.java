@@ -8,13 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** All that a machine does for the console, by the first word of the question. */
+/** Immutable registry of a machine's RPC services, which dispatches on the first argument of a request. */
 public final class MachineServices {
 
-    /**
-     * Has the processes of the machine do something: the action as JSON, then who wants it.
-     * Answered by an {@link Outcome}, or by nothing where it is about nothing there.
-     */
+    /** The service that executes an action on the machine's processes. Arguments: the action as JSON, then the user name. The response is an {@link Outcome}, or empty if the action applies to nothing there. */
     public static final String ACT = "act";
 
     private final Map<String, MachineService> byName;
@@ -23,17 +20,13 @@ public final class MachineServices {
         this.byName = new LinkedHashMap<>(byName);
     }
 
-    /**
-     * What needs nothing but the processes.
-     *
-     * @param environment says where they are
-     */
+    /** Returns the services that need only the control sockets. @param environment locates the control sockets */
     public static MachineServices of(Map<String, String> environment) {
         Desks desks = new Desks(environment);
         return new MachineServices(Map.of(ACT, words -> act(desks, words)));
     }
 
-    /** The same and one more. */
+    /** Returns a copy with one more service. */
     public MachineServices with(String name, MachineService service) {
         Map<String, MachineService> more = new LinkedHashMap<>(byName);
         more.put(name, service);
@@ -46,17 +39,12 @@ public final class MachineServices {
         return outcome.map(PlatformJson::write).orElse("");
     }
 
-    /**
-     * Answers a question.
-     *
-     * @param question the name of the service, then its words
-     * @throws IOException why not, for a person
-     */
+    /** Dispatches a request. @param question the service name, followed by its arguments @throws IOException with a message for the operator */
     public String answer(List<String> question) throws IOException {
         MachineService service = question.isEmpty() ? null : byName.get(question.getFirst());
         if (service == null) {
             throw new IOException(
-                    "this machine does not know how to answer '%s': is it of an older version?"
+                    "this machine does not support the request '%s'; it may run an older version"
                             .formatted(String.join(" ", question)));
         }
         return service.answer(question.subList(1, question.size()));

@@ -22,10 +22,7 @@ import java.lang.reflect.Type;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The platform's records as JSON, between processes and machines: components by name, enums by
- * name, an action with its {@code kind}. Any thread.
- */
+/** JSON codec for the platform records exchanged between processes and machines. Components and enum constants are written by name, and actions carry a {@code kind}. Thread-safe. */
 public final class PlatformJson {
 
     private static final String KIND = "kind";
@@ -40,40 +37,36 @@ public final class PlatformJson {
 
     private PlatformJson() {}
 
-    /** One line, without its end. */
+    /** Serializes a value to one line, without a line terminator. */
     public static String write(Object value) {
         return GSON.toJson(value, value instanceof Action ? Action.class : value.getClass());
     }
 
-    /**
-     * What {@link #write} wrote.
-     *
-     * @throws IOException for anything else, as a process of another version may say it
-     */
+    /** Parses the output of {@link #write}. @throws IOException if the text is invalid, for example because it comes from another version */
     public static <T> T read(String text, Class<T> type) throws IOException {
         try {
             T value = GSON.fromJson(text, type);
             if (value == null) {
-                throw new IOException("an empty answer instead of " + type.getSimpleName());
+                throw new IOException("empty response instead of " + type.getSimpleName());
             }
             return value;
         } catch (JsonParseException | NullPointerException | IllegalArgumentException foreign) {
             throw new IOException(
-                    "no %s, perhaps of another version: %s"
+                    "invalid %s, perhaps from another version: %s"
                             .formatted(type.getSimpleName(), foreign.getMessage()),
                     foreign);
         } catch (RuntimeException refused) {
-            // A record's own check fails inside of Gson, which wraps it.
+            // Gson wraps exceptions thrown by a record's constructor.
             throw new IOException(
-                    "no %s: %s".formatted(type.getSimpleName(), refused.getMessage()), refused);
+                    "invalid %s: %s".formatted(type.getSimpleName(), refused.getMessage()), refused);
         }
     }
 
-    /** An empty one is null, and is written, or a record would get null for it. */
+    /** Writes an empty optional as an explicit null; if it were omitted, the record would be read back with a null component. */
     private static final class Optionals implements TypeAdapterFactory {
 
         @Override
-        @SuppressWarnings("unchecked") // the type says that T is an Optional
+        @SuppressWarnings("unchecked") // The type token guarantees that T is an Optional.
         public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
             return type.getRawType() == Optional.class
                             && type.getType() instanceof ParameterizedType wrapped
@@ -107,7 +100,7 @@ public final class PlatformJson {
         }
     }
 
-    /** The name of the record tells which action it is. */
+    /** Uses the record's simple name as the action's kind. */
     private static final class Actions implements JsonSerializer<Action>, JsonDeserializer<Action> {
 
         @Override

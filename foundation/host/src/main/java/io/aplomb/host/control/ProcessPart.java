@@ -5,12 +5,7 @@ import io.aplomb.api.platform.MachinePart.VirtualIpPart;
 import io.aplomb.api.platform.ProxyPart;
 import java.util.List;
 
-/**
- * A process of this program, and its part of the platform's picture.
- *
- * @param component what it is: {@code proxy}, {@code vrrp}, {@code cluster}, {@code mon}
- * @param configuration the files that it was started with, in reading order, absolute
- */
+/** Immutable status of one Aplomb process: its contribution to the platform snapshot. @param component {@code proxy}, {@code vrrp}, {@code cluster} or {@code mon} @param configuration the absolute paths of the files it was started with, in reading order */
 public record ProcessPart(
         String component,
         long processId,
@@ -19,7 +14,6 @@ public record ProcessPart(
         List<VirtualIpPart> virtualIps,
         List<MonitorPart> monitors) {
 
-    /** Keeps copies. */
     public ProcessPart {
         configuration = List.copyOf(configuration);
         proxies = List.copyOf(proxies);
@@ -27,7 +21,7 @@ public record ProcessPart(
         monitors = List.copyOf(monitors);
     }
 
-    /** One that has nothing to show but itself; others are made with the part that they have. */
+    /** Returns the status of the current process, without proxies, virtual IPs or monitors. */
     public static ProcessPart of(String component, List<String> configuration) {
         return new ProcessPart(
                 component,

@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where the processes of a machine have their desks. */
+/** Locates the runtime directory that holds the control sockets of a machine's processes. */
 public final class RunFolder {
 
-    /** Names the folder; {@value #OFF} has none. */
+    /** The environment variable that names the directory; {@value #OFF} disables it. */
     public static final String VARIABLE = "APLOMB_RUN";
 
-    /** No folder at all. */
+    /** The value that disables control sockets. */
     public static final String OFF = "off";
 
-    /** There is a {@code run} already, which is for agents. */
+    /** The name {@code run} is already used for agents. */
     private static final String FOLDER_OF_NODE = "desks";
 
     private static final String NAME = "aplomb";
@@ -32,18 +32,12 @@ public final class RunFolder {
     private static final Path OF_USERS = Path.of("/run/user");
     private static final Path TEMPORARY = Path.of("/tmp");
 
-    /** Of people who are logged in; a machine has far fewer. */
+    /** There is one per logged-in user; real machines have far fewer. */
     private static final int MAX_FOLDERS = 256;
 
     private RunFolder() {}
 
-    /**
-     * That of the processes that an environment starts: what {@value #VARIABLE} says, else {@code
-     * desks} in the state directory of the node, else that of the machine for root and one of their
-     * own for others.
-     *
-     * @return empty where there is to be none
-     */
+    /** Returns the runtime directory for an environment: the value of {@value #VARIABLE}, else {@code desks} in the node's state directory, else the system-wide directory for root and a per-user one for others. @return empty if control sockets are disabled */
     public static Optional<Path> of(Map<String, String> environment) {
         Optional<Optional<Path>> named = named(environment);
         if (named.isPresent()) {
@@ -59,7 +53,7 @@ public final class RunFolder {
                         : Path.of(runtime, NAME));
     }
 
-    /** Those to look for processes in: root sees the processes of all users. */
+    /** Returns the directories to search for processes. Root sees those of all users. */
     static List<Path> all(Map<String, String> environment) {
         List<Path> folders = new ArrayList<>(of(environment).stream().toList());
         if (isRoot() && named(environment).isEmpty()) {
@@ -69,7 +63,7 @@ public final class RunFolder {
         return folders;
     }
 
-    /** Empty where the environment leaves it open; an empty one inside for no folder at all. */
+    /** Returns the directory set by the environment. The outer optional is empty if none is set, the inner one if sockets are disabled. */
     private static Optional<Optional<Path>> named(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (!named.isEmpty()) {
@@ -104,12 +98,7 @@ public final class RunFolder {
         return found;
     }
 
-    /**
-     * Makes the folder where it is not there.
-     *
-     * @throws IOException when that is refused, or others could put their own processes there: in
-     *     /tmp somebody may have been quicker
-     */
+    /** Creates the directory if it is missing. @throws IOException if that fails, or if other users could place sockets in it; in /tmp another user may have created it first */
     static void make(Path folder) throws IOException {
         if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             Path parent = folder.getParent();
@@ -131,7 +120,7 @@ public final class RunFolder {
                 || !own
                 || open.contains(PosixFilePermission.GROUP_WRITE)
                 || open.contains(PosixFilePermission.OTHERS_WRITE)) {
-            throw new IOException(folder + " is not this user's alone");
+            throw new IOException(folder + " is not private to this user");
         }
     }
 }

@@ -5,24 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * How busy a machine is.
- *
- * @param load processes that run or wait for a processor, mean of the last minute
- * @param memoryFreeBytes that programs may have without swapping
- */
+/** A machine's load and memory. @param load the one-minute load average @param memoryFreeBytes memory available without swapping */
 record SystemFigures(double load, long memoryBytes, long memoryFreeBytes) {
 
     private static final Path LOAD = Path.of("/proc/loadavg");
     private static final Path MEMORY = Path.of("/proc/meminfo");
     private static final long BYTES_PER_KB = 1024;
 
-    /** Those of this machine. */
+    /** Reads the metrics of this machine. */
     static SystemFigures read() throws IOException {
         return of(Files.readString(LOAD), Files.readAllLines(MEMORY));
     }
 
-    /** From what the kernel tells (proc(5)); what it does not tell is 0. */
+    /** Parses /proc/loadavg and /proc/meminfo (proc(5)). Missing values are 0. */
     static SystemFigures of(String load, List<String> memory) {
         String first = load.strip().split(" ", 2)[0];
         return new SystemFigures(

@@ -8,13 +8,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * This machine's part of the picture: what it is like, and what its processes tell. Any thread;
- * whoever asks soon after another gets the same.
- */
+/** Collects and briefly caches this machine's status: its system metrics and the reports of its processes. Thread-safe. */
 public final class ThisMachine {
 
-    /** People look once a second. */
+    /** Cache lifetime; viewers poll once a second. */
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String name;
@@ -22,16 +19,13 @@ public final class ThisMachine {
     private @Nullable MachinePart last;
     private long lastNs;
 
-    /**
-     * @param name of the machine
-     * @param environment says where its processes are
-     */
+    /** @param name the machine's name @param environment locates its processes */
     public ThisMachine(String name, Map<String, String> environment) {
         this.name = name;
         this.desks = new Desks(environment);
     }
 
-    /** As it is now, or was half a second ago. */
+    /** Returns the status, which is at most half a second old. */
     public synchronized MachinePart part() throws IOException {
         MachinePart known = last;
         if (known != null && System.nanoTime() - lastNs < FRESH_NS) {
@@ -50,12 +44,12 @@ public final class ThisMachine {
         return fresh;
     }
 
-    /** Something was changed: whoever asks next is to see it. */
+    /** Discards the cached status after a change. */
     public synchronized void forget() {
         last = null;
     }
 
-    /** The processes of this machine. */
+    /** Returns the control sockets of this machine's processes. */
     public Desks desks() {
         return desks;
     }

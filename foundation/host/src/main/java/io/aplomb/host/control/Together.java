@@ -14,17 +14,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks several at the same time, each on a virtual thread, and waits no longer than said. */
+/** Runs calls in parallel on virtual threads, with a common timeout. */
 public final class Together {
 
-    private static final Logger LOG = LoggerFactory.getLogger("aplomb.desk");
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.control");
 
     private Together() {}
 
-    /**
-     * All answers, in the order of the questions; empty for those that failed or were not there in
-     * time, whose threads are interrupted.
-     */
+    /** Returns the results in the order of the calls. A result is empty if its call failed or timed out; calls that time out are interrupted. */
     public static <T> List<Optional<T>> ask(List<Callable<T>> questions, Duration limit) {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         List<Optional<T>> answers = new ArrayList<>();
@@ -39,7 +36,8 @@ public final class Together {
                 answers.add(Optional.empty());
             }
         } finally {
-            List<Runnable> _ = threads.shutdownNow(); // who is still at it is not waited for
+            // Do not wait for calls that are still running.
+            List<Runnable> _ = threads.shutdownNow();
         }
         return answers;
     }
@@ -48,9 +46,9 @@ public final class Together {
         try {
             return Optional.of(answer.get());
         } catch (CancellationException late) {
-            LOG.debug("no answer in time");
+            LOG.debug("call timed out");
         } catch (ExecutionException failed) {
-            LOG.debug("no answer: {}", String.valueOf(failed.getCause()));
+            LOG.debug("call failed: {}", String.valueOf(failed.getCause()));
         }
         return Optional.empty();
     }

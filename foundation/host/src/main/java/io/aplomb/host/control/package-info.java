@@ -1,7 +1,4 @@
-/**
- * Where the processes of a machine are found, asked how they stand, and told what to do: each has a
- * desk, a unix socket in the run folder, for its own user and root.
- */
+/** Discovery, status and control of a machine's processes. Each process listens on a unix control socket in the runtime directory, accessible to its own user and root. */
 @NullMarked
 package io.aplomb.host.control;
 

@@ -15,21 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Two files that are written in turns: the older is emptied when the newer is full. Both are open
- * from the begin, so that a process which gives its rights away goes on writing. For one thread.
- *
- * <p>A lock on a third file keeps other processes away; it is nobody else's to read, for reading it
- * would end the lock (fcntl(2)).
- */
+/** An event log made of two alternating files: when the current one is full, the other is truncated and reused. Both are opened at the start, so that a process can keep writing after it drops privileges. Not thread-safe. <p>A lock on a third file excludes other processes. Nothing else in this process may open that file, because closing it would release the lock (fcntl(2)). */
 final class EventFile implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.events");
 
-    /** Some thousand events; with its pair twice that. */
+    /** The size limit per file: a few thousand events. */
     static final long MAX_BYTES = 1 << 20;
 
-    /** Processes of one sort in one folder. */
+    /** The limit on processes of one component that share a directory. */
     private static final int MAX_PROCESSES = 64;
 
     static final String ENDING = ".events.jsonl";
@@ -39,20 +33,14 @@ final class EventFile implements Closeable {
     private int current;
     private boolean torn;
 
-    /**
-     * @param current the one that was written to last
-     */
+    /** @param current the index of the file written last */
     private EventFile(FileChannel lock, List<FileChannel> files, int current) {
         this.lock = lock;
         this.files = files;
         this.current = current;
     }
 
-    /**
-     * Takes the first free pair of files for a component.
-     *
-     * @throws IOException where the folder cannot be made or written to, or all are taken
-     */
+    /** Opens the first free pair of files for a component. @throws IOException if the directory cannot be created or written, or all pairs are taken */
     static EventFile open(Path folder, String component) throws IOException {
         Path _ = Files.createDirectories(folder);
         for (int i = 1; i <= MAX_PROCESSES; i++) {
@@ -71,14 +59,14 @@ final class EventFile implements Closeable {
                 return new EventFile(lock, files, newer);
             }
         }
-        throw new IOException(folder + ": " + MAX_PROCESSES + " processes write there already");
+        throw new IOException(folder + ": " + MAX_PROCESSES + " processes are already writing there");
     }
 
     private static FileChannel append(Path file) throws IOException {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** An open and locked file; null where another process has it. */
+    /** Opens and locks a file. Returns null if it is already locked. */
     private static @Nullable FileChannel locked(Path file) throws IOException {
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -95,7 +83,7 @@ final class EventFile implements Closeable {
         return channel;
     }
 
-    /** Adds a line that has its end. What fails half way is no line to readers. */
+    /** Appends a terminated line. After a partial write, the next event starts on a new line, so readers skip the fragment. */
     void append(String event) throws IOException {
         if (files.get(current).size() >= MAX_BYTES) {
             current = 1 - current;

@@ -5,22 +5,17 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where the processes of a machine write down what happens. */
+/** Locates the directory in which a machine's processes record events. */
 public final class EventFolder {
 
-    /** Names the folder; {@value #OFF} has nothing written. */
+    /** The environment variable that names the directory; {@value #OFF} disables recording. */
     public static final String VARIABLE = "APLOMB_EVENTS";
 
     private static final String OFF = "off";
 
     private EventFolder() {}
 
-    /**
-     * The folder by the environment: what {@value #VARIABLE} says, else {@code events} in the state
-     * directory of the node, else that of the machine for root and one in the home of others.
-     *
-     * @return empty where nothing is to be written, or there is no home
-     */
+    /** Returns the value of {@value #VARIABLE}, or else {@code events} in the state directory of the node, the machine (for root) or the user. @return empty if recording is disabled or there is no home directory */
     public static Optional<Path> of(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         if (named.equals(OFF)) {
@@ -32,7 +27,7 @@ public final class EventFolder {
         return StateFolder.of(environment).map(EventFolder::inState);
     }
 
-    /** That of a node whose state directory was named. */
+    /** Returns the event directory within a state directory. */
     public static Path inState(Path state) {
         return state.resolve("events");
     }

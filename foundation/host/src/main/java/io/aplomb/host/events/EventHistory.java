@@ -11,17 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What processes wrote down. */
+/** Reads recorded events. */
 public final class EventHistory {
 
     private EventHistory() {}
 
-    /**
-     * All events in files and folders, in no order. Lines that are no events are left out: the last
-     * one of a process that was killed, those of newer versions.
-     *
-     * @throws IOException where one cannot be read
-     */
+    /** Returns all events in the given files and directories, unordered. Skips invalid lines, such as the last line of a killed process or those of newer versions. @throws IOException if a file cannot be read */
     public static List<Event> read(List<Path> places) throws IOException {
         List<Event> events = new ArrayList<>();
         for (Path place : places) {
@@ -40,31 +35,22 @@ public final class EventHistory {
     }
 
     private static void read(Path file, List<Event> events) throws IOException {
-        // a line that was cut inside a letter is no reason to fail
+        // Decode leniently: a line may be truncated within a character.
         events.addAll(parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
     }
 
-    /** The events in a text of lines. */
+    /** Parses events, one per line. */
     public static List<Event> parse(String text) {
         return text.lines().flatMap(line -> EventLines.read(line).stream()).toList();
     }
 
-    /**
-     * What the processes of an environment have written, as lines to hand on; empty where nothing
-     * is.
-     *
-     * @throws IOException where a file cannot be read
-     */
+    /** Returns the events recorded for an environment as JSON lines; empty if there are none. @throws IOException if a file cannot be read */
     public static String lines(Map<String, String> environment) throws IOException {
         Optional<Path> folder = EventFolder.of(environment).filter(Files::isDirectory);
         return lines(folder.stream().toList());
     }
 
-    /**
-     * What is written in files and folders, as lines to hand on.
-     *
-     * @throws IOException where one cannot be read
-     */
+    /** Returns the events in the given files and directories as JSON lines. @throws IOException if a file cannot be read */
     public static String lines(List<Path> places) throws IOException {
         StringBuilder lines = new StringBuilder();
         for (Event event : read(places)) {

@@ -21,23 +21,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes down what one process tells. Who tells takes no lock and waits for no disk: a thread of
- * its own writes, and what there is no room for is lost, counted, and told when there is room
- * again.
- */
+/** Records the events of one process. Callers neither lock nor wait for the disk: a dedicated thread writes from a bounded queue. Events that do not fit are dropped and counted, and the count is recorded later. Thread-safe. */
 public final class EventJournal implements EventSink, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.events");
 
-    /** Far more than a failover has; a disk that hangs costs that much memory and no more. */
+    /** Far more than a failover produces; bounds the memory used while the disk hangs. */
     private static final int MAX_WAITING = 4096;
 
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
-    /** Names the machine, where its host name is not it. */
+    /** The environment variable that overrides the host name as the machine's name. */
     public static final String NODE = "APLOMB_NODE";
 
     private final String boot = line(BOOT);
@@ -49,9 +45,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
     private final @Nullable Thread writer;
     private volatile boolean closed;
 
-    /**
-     * @param file null where nothing is written
-     */
+    /** @param file null to discard all events */
     private EventJournal(@Nullable EventFile file, String node, String component) {
         this.node = node;
         this.component = component;
@@ -61,12 +55,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
                         : Thread.ofPlatform().daemon().name("events").start(() -> write(file));
     }
 
-    /**
-     * Begins to write down what a process tells, in the folder that its environment says. Where
-     * that cannot be, the machine has no timeline, and the process runs nevertheless.
-     *
-     * @param component what the process is: {@code proxy}, {@code vrrp}
-     */
+    /** Starts recording in the directory given by the environment. If that fails, the process keeps running without a timeline. @param component the kind of process, such as {@code proxy} or {@code vrrp} */
     public static EventJournal open(Map<String, String> environment, String component) {
         EventFile file = null;
         try {
@@ -78,7 +67,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
         return new EventJournal(file, nodeName(environment), component);
     }
 
-    /** How the machine of an environment is called: {@code APLOMB_NODE}, else its host name. */
+    /** Returns the machine's name: {@code APLOMB_NODE}, or else the host name. */
     public static String nodeName(Map<String, String> environment) {
         return Optional.of(environment.getOrDefault(NODE, ""))
                 .filter(named -> !named.isEmpty())
@@ -104,11 +93,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
         tell(System.nanoTime() - ago.toNanos(), kind, subject, text, figures);
     }
 
-    /**
-     * Tells of something that is known only now.
-     *
-     * @param atNs when it happened, by {@link System#nanoTime}
-     */
+    /** Emits an event that happened earlier. @param atNs its time according to {@link System#nanoTime} */
     public void tell(
             long atNs, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
         if (writer == null) {
@@ -168,7 +153,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
         }
     }
 
-    /** Ends when what was told is written, or a moment later. */
+    /** Waits briefly for queued events to be written, then returns. */
     @Override
     public void close() {
         closed = true;

@@ -19,9 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Events as JSON (RFC 8259), one object a line. Names are those of the enums, {@code server-down}.
- */
+/** Codec for events as JSON (RFC 8259), one object per line. Enum constants are written as in {@code server-down}. */
 public final class EventLines {
 
     private static final String TIME = "time";
@@ -36,14 +34,14 @@ public final class EventLines {
 
     private EventLines() {}
 
-    /** The line of an event, with its end. */
+    /** Serializes an event, with a line terminator. */
     static String line(Event event) {
         StringBuilder line = new StringBuilder();
         Json.write(line, members(event));
         return line.append('\n').toString();
     }
 
-    /** What the object has. */
+    /** Returns the members of an event's JSON object. */
     public static Map<String, Object> members(Event event) {
         Map<String, Object> members = new LinkedHashMap<>();
         members.put(TIME, Instant.ofEpochMilli(event.at().wallMs()).toString());
@@ -62,7 +60,7 @@ public final class EventLines {
         return members;
     }
 
-    /** Figures by their names. */
+    /** Returns measurements by their JSON names. */
     public static Map<String, Object> figures(Map<Figure, Long> figures) {
         Map<String, Object> named = new LinkedHashMap<>();
         for (Figure figure : Figure.values()) {
@@ -74,7 +72,7 @@ public final class EventLines {
         return named;
     }
 
-    /** The event of a line; empty where it is none that this version knows. */
+    /** Parses a line; empty if it is not an event known to this version. */
     static Optional<Event> read(String line) {
         try {
             if (!(JsonParser.parseString(line) instanceof JsonObject json)) {
@@ -108,17 +106,17 @@ public final class EventLines {
         if (node instanceof JsonPrimitive value && value.isString()) {
             return value.getAsString();
         }
-        throw new IllegalArgumentException("no text");
+        throw new IllegalArgumentException("not a string");
     }
 
     private static long number(@Nullable JsonElement node) {
         if (node instanceof JsonPrimitive value && value.isNumber()) {
             return Long.parseLong(value.getAsString());
         }
-        throw new IllegalArgumentException("no number");
+        throw new IllegalArgumentException("not a number");
     }
 
-    /** As people write it: {@code server-down}. */
+    /** Returns the JSON name of a constant, such as {@code server-down}. */
     public static String name(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

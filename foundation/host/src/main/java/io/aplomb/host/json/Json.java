@@ -3,12 +3,12 @@ package io.aplomb.host.json;
 import java.util.List;
 import java.util.Map;
 
-/** Writes JSON (RFC 8259) of maps, lists, texts, numbers and truth values. */
+/** Writer for JSON (RFC 8259) made of maps, lists, strings, numbers and booleans. */
 public final class Json {
 
     private Json() {}
 
-    /** Appends a value. */
+    /** Appends the JSON form of a value. Any other type is written as a string. */
     public static void write(StringBuilder out, Object value) {
         switch (value) {
             case Map<?, ?> map -> {

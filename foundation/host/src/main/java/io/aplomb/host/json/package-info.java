@@ -1,4 +1,4 @@
-/** JSON as it is written. */
+/** Minimal JSON output. */
 @NullMarked
 package io.aplomb.host.json;
 

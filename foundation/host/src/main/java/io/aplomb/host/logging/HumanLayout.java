@@ -8,10 +8,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import org.slf4j.event.KeyValuePair;
 
-/**
- * {@code 2026-11-21 14:03:05.120 WARN aplomb.proxy: server down name=web1}, local time, one line an
- * event.
- */
+/** Log layout with one line per event, in local time: {@code 2026-11-21 14:03:05.120 WARN aplomb.proxy: server down name=web1}. */
 final class HumanLayout extends LayoutBase<ILoggingEvent> {
     private static final String RESET = "\u001b[0m";
 
@@ -32,7 +29,7 @@ final class HumanLayout extends LayoutBase<ILoggingEvent> {
         return time.format(event.getInstant()) + ' ' + withoutTime(event);
     }
 
-    /** The same from the level on. */
+    /** Formats an event without its timestamp. */
     String withoutTime(ILoggingEvent event) {
         var line = new StringBuilder(120);
         String level = "%-5s".formatted(event.getLevel());

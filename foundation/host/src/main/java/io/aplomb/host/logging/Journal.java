@@ -18,15 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What journald keeps of this program's processes: it still knows those that have ended, and why
- * they did. Empty on machines without one.
- */
+/** Reads Aplomb's log lines from the systemd journal, which retains those of exited processes. Returns nothing on machines without journald. */
 public final class Journal {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.logs");
 
-    /** The names under which the launcher starts processes that stay. */
+    /** Matches the process names under which the launcher starts daemons. */
     private static final List<String> COMMAND =
             List.of(
                     "journalctl",
@@ -39,17 +36,13 @@ public final class Journal {
 
     private static final long PATIENCE_S = 5;
 
-    /** Lines on standard error begin with their time; the journal has its own. */
+    /** Lines on standard error start with a timestamp, which duplicates the journal's. */
     private static final Pattern OWN_TIME =
             Pattern.compile("^\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{3} ");
 
     private Journal() {}
 
-    /**
-     * The newest lines, oldest first.
-     *
-     * @param without processes that tell themselves what they log
-     */
+    /** Returns the latest lines, oldest first. @param without the PIDs to exclude, of processes that return their own log lines */
     public static List<LogLine> lines(int most, Set<Long> without) {
         List<LogLine> lines = new ArrayList<>();
         List<String> command = new ArrayList<>(COMMAND);
@@ -82,7 +75,7 @@ public final class Journal {
         }
     }
 
-    /** One entry in the form of {@code journalctl --output=json}; empty for what is left out. */
+    /** Parses one entry of {@code journalctl --output=json}; empty if it is excluded or malformed. */
     static Optional<LogLine> line(String json, Set<Long> without) {
         try {
             JsonObject entry = JsonParser.parseString(json).getAsJsonObject();
@@ -102,7 +95,7 @@ public final class Journal {
         }
     }
 
-    /** Octets that are no UTF-8 come as an array of numbers (journalctl(1)). */
+    /** Decodes a field. Values that are not valid UTF-8 arrive as an array of bytes (journalctl(1)). */
     private static String text(@Nullable JsonElement value) {
         if (value instanceof JsonArray numbers) {
             byte[] octets = new byte[numbers.size()];

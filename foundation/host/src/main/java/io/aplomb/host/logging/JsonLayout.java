@@ -6,11 +6,7 @@ import ch.qos.logback.core.LayoutBase;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.KeyValuePair;
 
-/**
- * One JSON object a line: {@code timestamp} (RFC 3339, UTC), {@code level}, {@code logger}, {@code
- * thread}, {@code message}, {@code fields} (key-value pairs and diagnostic context, when there are
- * any) and {@code exception}.
- */
+/** Log layout with one JSON object per line: {@code timestamp} (RFC 3339, UTC), {@code level}, {@code logger}, {@code thread}, {@code message}, {@code fields} (key-value pairs and diagnostic context, if any) and {@code exception}. */
 final class JsonLayout extends LayoutBase<ILoggingEvent> {
     private static final String HEX = "0123456789abcdef";
 
@@ -74,10 +70,7 @@ final class JsonLayout extends LayoutBase<ILoggingEvent> {
         }
     }
 
-    /**
-     * A string with the escapes of RFC 8259 section 7; a half of a surrogate pair alone becomes
-     * U+FFFD.
-     */
+    /** Appends a string escaped as in RFC 8259, section 7. An unpaired surrogate becomes U+FFFD. */
     private static void string(StringBuilder json, @Nullable String text) {
         if (text == null) {
             json.append("null");

@@ -1,9 +1,9 @@
 package io.aplomb.host.logging;
 
-/** How the program's own log lines look. */
+/** The format of Aplomb's own log lines. */
 public enum LogFormat {
-    /** One line for a person, coloured on a terminal. */
+    /** Readable text, coloured on a terminal. */
     HUMAN,
-    /** One JSON object a line (RFC 8259), for a log collector. */
+    /** One JSON object per line (RFC 8259), for log collectors. */
     JSON
 }

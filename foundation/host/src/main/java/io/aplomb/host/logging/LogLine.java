@@ -5,15 +5,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * A line that a process has logged.
- *
- * @param atMs in milliseconds since 1970
- * @param text without the time
- */
+/** A line logged by a process. @param atMs the time, in epoch milliseconds @param text the line without its timestamp */
 public record LogLine(long atMs, String text) {
 
-    /** Those of several processes by time, the newest alone where there are more than wanted. */
+    /** Merges the lines of several processes in time order, keeping only the newest if there are too many. */
     public static List<LogLine> merged(Collection<List<LogLine>> processes, int most) {
         List<LogLine> all = new ArrayList<>();
         processes.forEach(all::addAll);

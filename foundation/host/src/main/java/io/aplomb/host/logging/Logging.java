@@ -18,44 +18,23 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/**
- * Log lines on standard error, in syslog, or in both, configured in code: no file to find, no XML
- * parser at start.
- *
- * <p>Logback finds this class as its configurator service, so that its first logger is made only
- * once.
- */
+/** Configures logging to standard error, syslog or both. The configuration is programmatic, which avoids a file lookup and an XML parser at startup. <p>Logback loads this class as its configurator service, so logging is initialized only once. */
 public final class Logging extends ContextAwareBase implements Configurator {
 
     private static volatile Setup chosen =
             new Setup(LogFormat.HUMAN, Optional.empty(), true, false);
 
-    /**
-     * How this program logs.
-     *
-     * @param syslog empty for none
-     * @param console whether on standard error
-     * @param details whether with every step
-     */
+    /** The logging settings. @param syslog empty to disable syslog @param console whether to log to standard error @param details whether to log debug messages */
     private record Setup(
             LogFormat format, Optional<Syslog> syslog, boolean console, boolean details) {}
 
-    /**
-     * Chooses the format on standard error; called before the first logger is used, or at any later
-     * time to change it.
-     */
+    /** Sets the format for standard error. May be called before the first logger is used, or at any later time. */
     public static void use(LogFormat format) {
         Setup now = chosen;
         become(new Setup(format, now.syslog(), now.console(), now.details()));
     }
 
-    /**
-     * Chooses where lines go, and how many, at any time.
-     *
-     * @param syslog empty for none
-     * @param console whether to standard error
-     * @param details whether to log every step of this program, too
-     */
+    /** Sets the destinations and verbosity. May be called at any time. @param syslog empty to disable syslog @param console whether to log to standard error @param details whether to log debug messages */
     public static void use(Optional<Syslog> syslog, boolean console, boolean details) {
         become(new Setup(chosen.format(), syslog, console, details));
     }
@@ -81,9 +60,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         for (String own : List.of("io.aplomb", "aplomb")) {
             context.getLogger(own).setLevel(setup.details() ? Level.DEBUG : Level.INFO);
         }
-        // What Ratis does is its own business, and a node that is down makes it warn without end;
-        // the store says what
-        // matters of it.
+        // Ratis warns continuously while a node is down; the store logs what is relevant.
         context.getLogger("org.apache.ratis").setLevel(setup.details() ? Level.WARN : Level.ERROR);
         var recent = new RecentLines.Keeper();
         recent.setContext(context);
@@ -126,10 +103,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
         return console;
     }
 
-    /**
-     * Colour only for a person: standard error is a terminal, and nobody has asked for none
-     * (no-color.org).
-     */
+    /** Returns whether to use colour: standard error is a terminal and colour is not disabled (no-color.org). */
     private static boolean colourful() {
         if (System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"))) {
             return false;

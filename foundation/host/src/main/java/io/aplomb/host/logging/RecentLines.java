@@ -5,20 +5,17 @@ import ch.qos.logback.core.AppenderBase;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/**
- * What this process has logged last, wherever else it goes: for people who ask from another
- * machine. Any thread.
- */
+/** Ring buffer of this process's latest log lines, independent of the log destination, for queries from other machines. Thread-safe. */
 public final class RecentLines {
 
-    /** Some hours of a quiet process; a few hundred kilobytes. */
+    /** A few hours of a quiet process, in a few hundred kilobytes. */
     public static final int CAPACITY = 1_000;
 
     private static final ArrayDeque<LogLine> LINES = new ArrayDeque<>(CAPACITY);
 
     private RecentLines() {}
 
-    /** All that are kept, oldest first. */
+    /** Returns all buffered lines, oldest first. */
     public static List<LogLine> all() {
         synchronized (LINES) {
             return List.copyOf(LINES);
@@ -34,7 +31,7 @@ public final class RecentLines {
         }
     }
 
-    /** Keeps what is logged. */
+    /** The appender that fills the buffer. */
     static final class Keeper extends AppenderBase<ILoggingEvent> {
         private final HumanLayout layout = new HumanLayout(false);
 

@@ -6,16 +6,10 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Where log lines go besides, or instead of, standard error.
- *
- * @param socket the unix datagram socket of this machine's syslog
- * @param facility the number of syslog(3), 0 to 23
- * @param tag the program's name in each line
- */
+/** A syslog destination. @param socket the unix datagram socket of the local syslog daemon @param facility the facility number of syslog(3), 0 to 23 @param tag the program name in each line */
 public record Syslog(Path socket, int facility, String tag) {
 
-    /** Where every syslog of Linux listens. */
+    /** The standard syslog socket on Linux. */
     public static final Path USUAL_SOCKET = Path.of("/dev/log");
 
     public static final int USER = 1;
@@ -24,10 +18,7 @@ public record Syslog(Path socket, int facility, String tag) {
     private static final int LOCAL0 = 16;
     private static final Pattern LOCAL = Pattern.compile("(?:local)?([0-7])");
 
-    /**
-     * A facility as keepalived's {@code -S} takes it: {@code 0} to {@code 7} or {@code local0} to
-     * {@code local7}, {@code user}, {@code daemon}; empty for another word.
-     */
+    /** Parses a facility as keepalived's {@code -S} does: {@code 0} to {@code 7}, {@code local0} to {@code local7}, {@code user} or {@code daemon}. Returns empty for anything else. */
     public static OptionalInt facility(String word) {
         String lower = word.toLowerCase(Locale.ROOT);
         Matcher local = LOCAL.matcher(lower);

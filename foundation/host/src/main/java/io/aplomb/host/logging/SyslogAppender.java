@@ -15,18 +15,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Log lines for this machine's syslog, as syslog(3) writes them (RFC 3164, section 4.1, without the
- * host): {@code <30>Nov 21 14:03:05 aplomb-vrrp[42]: VI_1: BACKUP -> MASTER}.
- *
- * <p>No line waits: the threads that log are those that send adverts. What syslog does not take,
- * because its queue is full or nobody listens, is lost and counted, and the next line that goes
- * through comes after one that says how many were. Every line names its receiver anew, so that a
- * syslog that was restarted gets the next one.
- */
+/** Appender for the local syslog, in the format of syslog(3) (RFC 3164, section 4.1, without the host): {@code <30>Nov 21 14:03:05 aplomb-vrrp[42]: VI_1: BACKUP -> MASTER}. <p>It never blocks, because the threads that log also send VRRP adverts. Lines that syslog does not accept, because its queue is full or it is not running, are dropped and counted; the count is logged before the next successful line. The socket is unconnected, so a restarted syslog receives the next line. */
 final class SyslogAppender extends AppenderBase<ILoggingEvent> {
 
-    /** More than any syslog takes is cut; theirs begin at 8 KiB. */
+    /** Longer lines are truncated; syslog daemons accept at least 8 KiB. */
     private static final int LONGEST_BYTES = 8_000;
 
     private static final int WARNING = 4;

@@ -1,4 +1,4 @@
-/** Where the program's own log lines go and how they look: for a person, or JSON for a machine. */
+/** Destinations and formats of Aplomb's own log: readable text or JSON. */
 @NullMarked
 package io.aplomb.host.logging;
 

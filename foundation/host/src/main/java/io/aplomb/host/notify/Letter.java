@@ -1,10 +1,5 @@
 package io.aplomb.host.notify;
 
 
-/**
- * What an e-mail says.
- *
- * @param subject one line, without the name of the machine, which the {@code Mailer} puts before it
- * @param text as keepalived writes it, between arrows
- */
+/** Subject and body of a notification e-mail. @param subject one line, to which the {@code Mailer} prepends the machine's name @param text the body, enclosed in arrows as in keepalived */
 public record Letter(String subject, String text) {}

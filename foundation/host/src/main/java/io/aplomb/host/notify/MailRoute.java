@@ -2,15 +2,7 @@ package io.aplomb.host.notify;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The way to a mail server, and as whom.
- *
- * @param user who logs in; null for nobody
- * @param password of that user
- * @param from the sender's address
- * @param helo the name to greet with; null for this machine's
- * @param timeoutMs for connecting, and for each answer
- */
+/** SMTP server settings and sender identity. @param user the login name, or null for no authentication @param password the user's password @param from the sender's address @param helo the HELO name, or null for this machine's name @param timeoutMs timeout for connecting and for each reply */
 public record MailRoute(
         String host,
         int port,
@@ -21,13 +13,13 @@ public record MailRoute(
         @Nullable String helo,
         long timeoutMs) {
 
-    /** How the conversation is kept from others. */
+    /** Encryption of the SMTP connection. */
     public enum Encryption {
-        /** Not at all. */
+        /** No encryption. */
         NONE,
-        /** TLS after a greeting in the clear; without it nothing is sent (RFC 3207). */
+        /** Mandatory upgrade to TLS after a clear-text greeting (RFC 3207). */
         STARTTLS,
-        /** TLS from the first octet on (RFC 8314). */
+        /** Implicit TLS (RFC 8314). */
         TLS
     }
 }

@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Hands letters to mail servers (RFC 5321), each by a connection of its own. Any thread; blocks.
- */
+/** Blocking SMTP client (RFC 5321) that uses one connection per message. Thread-safe. */
 public final class Post {
 
     private static final Logger LOG = LoggerFactory.getLogger(Post.class);
@@ -38,35 +36,20 @@ public final class Post {
 
     private Post() {}
 
-    /**
-     * What is sent.
-     *
-     * @param headers beside the usual ones
-     */
+    /** Content of a message. @param headers additional header fields */
     public record Content(String subject, String text, Map<String, String> headers) {
         public Content {
             headers = Map.copyOf(headers);
         }
     }
 
-    /**
-     * Sends a letter, and waits until the server has taken it. Recipients that the server refuses
-     * are logged, as long as it takes one.
-     *
-     * @throws MessagingException when it has taken it for nobody
-     */
+    /** Sends a message and waits until the server accepts it. Rejected recipients are only logged if at least one is accepted. @throws MessagingException if it is accepted for no recipient */
     public static void send(MailRoute route, List<String> recipients, Content content)
             throws MessagingException {
         send(route, recipients, content, null);
     }
 
-    /**
-     * The same with a trust of one's own.
-     *
-     * @param sockets make the connections of TLS, and check the server's certificate; null for
-     *     those that the Java machine trusts
-     * @throws MessagingException when it has taken it for nobody
-     */
+    /** Sends a message with custom TLS trust. @param sockets factory for TLS connections, which verifies the server's certificate, or null for the JVM's default trust @throws MessagingException if it is accepted for no recipient */
     public static void send(
             MailRoute route,
             List<String> recipients,
@@ -92,11 +75,11 @@ public final class Post {
             if (some.getValidSentAddresses() == null || some.getValidSentAddresses().length == 0) {
                 throw some;
             }
-            LOG.warn("e-mail by {}: not taken for all: {}", route.host(), some.getMessage());
+            LOG.warn("e-mail via {}: some recipients were rejected: {}", route.host(), some.getMessage());
         }
     }
 
-    /** Why a letter was not sent: the innermost cause tells what happened. */
+    /** Returns the message of the root cause of a delivery failure. */
     public static String reason(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
@@ -105,7 +88,7 @@ public final class Post {
         return String.valueOf(cause.getMessage()).strip();
     }
 
-    /** The name of this machine. */
+    /** Returns this machine's host name. */
     public static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
@@ -124,11 +107,11 @@ public final class Post {
         properties.put("mail.smtp.connectiontimeout", timeout);
         properties.put("mail.smtp.timeout", timeout);
         properties.put("mail.smtp.writetimeout", timeout);
-        // One address that is refused must not keep the news from the others.
+        // One rejected recipient must not prevent delivery to the others.
         properties.put("mail.smtp.sendpartial", "true");
         switch (route.encryption()) {
             case NONE -> {
-                // as it is
+                // No properties are needed.
             }
             case STARTTLS -> {
                 properties.put("mail.smtp.starttls.enable", "true");

@@ -1,4 +1,4 @@
-/** E-mail to the administrator. */
+/** E-mail notifications over SMTP. */
 @NullMarked
 package io.aplomb.host.notify;
 

@@ -10,18 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Life in the background: {@code -D} and {@code daemon}.
- *
- * <p>HAProxy forks; the Java machine cannot. The process that the user started (the parent) starts
- * the same executable with the same arguments in a session of its own (the child) and waits on a
- * pipe. The child opens everything, writes the pid file and then says {@code ready}; only then does
- * the parent end, so that a caller who sees exit code 0 has a proxy that serves. Descriptors that
- * were inherited are inherited once more, under the same numbers. The child keeps the parent's
- * standard streams until it is ready, so that its complaints are seen.
- */
+/** Runs the process in the background, for {@code -D} and {@code daemon}. <p>HAProxy forks, which the JVM cannot do. Instead, the parent starts the same executable with the same arguments in a new session and waits on a pipe. The child opens everything, writes the pid file and then sends {@code ready}. Only then does the parent exit, so exit code 0 means that the proxy is serving. Inherited descriptors are passed on under the same numbers. The child keeps the parent's standard streams until it is ready, so that its errors are visible. */
 public final class Daemon {
-    /** Names the pipe's descriptor to the child; its presence makes a process the child. */
+    /** The environment variable that passes the pipe's descriptor to the child. Its presence identifies the child. */
     static final String MARKER = "APLOMB_DAEMON_PIPE";
 
     private static final String READY = "ready";
@@ -29,19 +20,16 @@ public final class Daemon {
 
     private Daemon() {}
 
-    /** How the attempt to go into the background ended. */
+    /** The result of launching the background process. */
     public sealed interface Outcome {
-        /** The child serves. */
+        /** The child is serving. */
         record Ready(int pid) implements Outcome {}
 
-        /**
-         * The child ended, or gave up, before it served; {@code reason} is empty when it has said
-         * why itself.
-         */
+        /** The child exited or gave up before serving. {@code reason} is empty if it printed the reason itself. */
         record Failed(String reason) implements Outcome {}
     }
 
-    /** The child's end of the pipe. One use: {@link #ready} or {@link #failed}. */
+    /** The child's end of the pipe. Call either {@link #ready} or {@link #failed}, once. */
     public static final class Child {
         private final int pipe;
 
@@ -49,21 +37,21 @@ public final class Daemon {
             this.pipe = pipe;
         }
 
-        /** Tells the parent that this process serves, and lets go of the terminal. */
+        /** Notifies the parent that this process is serving, and detaches from the terminal. */
         public void ready() throws SystemCallException {
             Descriptors.silenceStandardStreams();
             Descriptors.write(pipe, READY.getBytes(StandardCharsets.UTF_8));
             Descriptors.close(pipe);
         }
 
-        /** Tells the parent why this process will not serve. */
+        /** Sends the parent the reason why this process cannot serve. */
         public void failed(String reason) throws SystemCallException {
             Descriptors.write(pipe, reason.getBytes(StandardCharsets.UTF_8));
             Descriptors.close(pipe);
         }
     }
 
-    /** This process's pipe to a waiting parent, if it was started by {@link #launch}. */
+    /** Returns the pipe to the waiting parent, if {@link #launch} started this process. */
     public static Optional<Child> child(Map<String, String> environment) {
         String pipe = environment.get(MARKER);
         if (pipe == null || !pipe.matches("[0-9]{1,9}")) {
@@ -78,7 +66,7 @@ public final class Daemon {
         return Optional.of(new Child(fd));
     }
 
-    /** Starts the child and waits until it serves or has failed. Blocks the calling thread. */
+    /** Starts the child and blocks until it is serving or has failed. */
     public static Outcome launch() throws IOException {
         Descriptors.Pipe pipe = Descriptors.pipe();
         int pid;

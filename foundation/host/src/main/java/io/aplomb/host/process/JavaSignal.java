@@ -2,20 +2,13 @@ package io.aplomb.host.process;
 
 import java.lang.reflect.Proxy;
 
-/**
- * {@code sun.misc.Signal}, the JDK's only way to a signal handler (module jdk.unsupported), reached
- * by reflection: named directly, the compiler warns at every line and cannot be asked not to.
- */
+/** Wrapper for {@code sun.misc.Signal} (module jdk.unsupported), the JDK's only signal API. It uses reflection, because direct use causes compiler warnings that cannot be suppressed. */
 final class JavaSignal {
     private static final String HANDLER = "sun.misc.SignalHandler";
 
     private JavaSignal() {}
 
-    /**
-     * Runs {@code action} on a thread of its own each time the signal arrives.
-     *
-     * @param name without SIG, {@code "TERM"}
-     */
+    /** Runs {@code action} on a new thread each time the signal arrives. @param name the name without SIG, such as {@code "TERM"} */
     static void handle(String name, Runnable action) {
         try {
             Class<?> handler = Class.forName(HANDLER);
@@ -36,7 +29,7 @@ final class JavaSignal {
         }
     }
 
-    /** Takes the Java machine's handler away. A signal that is ignored stays so. */
+    /** Removes the JVM's handler and restores the default action. An ignored signal stays ignored. */
     static void leaveToKernel(String name) {
         try {
             set(name, Class.forName(HANDLER).getField("SIG_DFL").get(null));
@@ -55,6 +48,6 @@ final class JavaSignal {
 
     private static IllegalStateException unsupported(String name, Exception cause) {
         return new IllegalStateException(
-                "this Java machine lets no program handle SIG" + name, cause);
+                "this JVM does not allow a handler for SIG" + name, cause);
     }
 }

@@ -6,14 +6,14 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** Where a process listens, as a person writes it: {@code 127.0.0.1:9165}, {@code [::1]:9165}. */
+/** Parser for listening addresses such as {@code 127.0.0.1:9165} and {@code [::1]:9165}. */
 public final class ListenAddress {
 
     private static final int MAX_PORT = 0xffff;
 
     private ListenAddress() {}
 
-    /** Empty for anything else; names are no addresses. */
+    /** Parses an IP address and port. Returns empty for anything else, including host names. */
     public static Optional<InetSocketAddress> parse(String text) {
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, Math.max(0, colon)).replaceAll("^\\[|]$", "");
@@ -27,7 +27,7 @@ public final class ListenAddress {
                     new InetSocketAddress(
                             InetAddress.getByAddress(ip.toBytes()), Integer.parseInt(port)));
         } catch (UnknownHostException impossible) {
-            throw new AssertionError("an address has 4 or 16 octets", impossible);
+            throw new AssertionError("an address has 4 or 16 bytes", impossible);
         }
     }
 }

@@ -6,19 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The file in which a server leaves its process id for {@code kill $(cat FILE)}. */
+/** Writes and removes a server's pid file. */
 public final class PidFile {
     private PidFile() {}
 
-    /** Writes the id of this process, replacing what the file held. */
+    /** Writes this process's PID, replacing the file's content. */
     public static void write(Path file) throws IOException {
         var _ = Files.write(file, content());
     }
 
-    /**
-     * Takes it away, as keepalived does at its end: the number may soon be another process's. One
-     * that a successor has written stays.
-     */
+    /** Removes the file on exit, as keepalived does, since the PID may be reused. A file written by a successor is kept. */
     public static void remove(Path file) throws IOException {
         if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content())) {
             Files.delete(file);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Gives up root for the configured user and group, once everything that needs root is done. */
+/** Drops root privileges in favour of the configured user and group, after all privileged setup is done. */
 public final class Privileges {
 
     private static final int ROOT = 0;
@@ -21,20 +21,10 @@ public final class Privileges {
 
     private Privileges() {}
 
-    /**
-     * Who the process should be.
-     *
-     * @param uid -1 when the name, or nothing, says it
-     * @param gid -1 when the name, or nothing, says it
-     */
+    /** The user and group to run as. @param uid -1 if given by name or not at all @param gid -1 if given by name or not at all */
     public record Identity(@Nullable String user, @Nullable String group, int uid, int gid) {}
 
-    /**
-     * Becomes that user, group first. An ordinary user stays what it is.
-     *
-     * @return a remark for the administrator when the wish could not be followed
-     * @throws IOException for a name this machine does not know, or when the system refuses
-     */
+    /** Switches to the group, then to the user. Does nothing if the process is not root. @return a warning if the identity could not be applied @throws IOException if a name is unknown or the switch fails */
     public static Optional<String> drop(Identity wanted) throws IOException {
         OptionalInt gid = id(wanted.gid(), wanted.group(), GROUPS, "group");
         OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");
@@ -62,12 +52,7 @@ public final class Privileges {
         }
     }
 
-    /**
-     * The user for whom {@link #drop} would give root up; empty where it would not. Looks the names
-     * up and changes nothing.
-     *
-     * @throws IOException for a name that this machine does not know
-     */
+    /** Returns the UID that {@link #drop} would switch to; empty if it would not drop root. Has no side effects. @throws IOException if a name is unknown */
     public static OptionalInt successor(Identity wanted) throws IOException {
         OptionalInt gid = id(wanted.gid(), wanted.group(), GROUPS, "group");
         OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");

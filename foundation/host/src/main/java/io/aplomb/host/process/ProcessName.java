@@ -9,30 +9,23 @@ import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The name by which others find this process: {@code ps}, {@code pidof}, {@code killall -0 haproxy}
- * of a {@code vrrp_script}, {@code vrrp_track_process}. Without this it would be that of every Java
- * program.
- */
+/** Sets the name under which {@code ps}, {@code pidof}, {@code killall -0 haproxy} in a {@code vrrp_script}, and {@code vrrp_track_process} find this process. Otherwise it would be {@code java}. */
 public final class ProcessName {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessName.class);
 
-    /** Of the whole process, whichever thread writes (proc_pid_comm(5)). */
+    /** Names the whole process, whichever thread writes it (proc_pid_comm(5)). */
     private static final Path COMMAND = Path.of("/proc/self/comm");
 
-    /** Where {@code arg_start} stands among the fields behind the name (proc_pid_stat(5)). */
+    /** The index of {@code arg_start} among the fields after the name (proc_pid_stat(5)). */
     private static final int ARGUMENTS_FIELD = 45;
 
-    /** Set by the launcher. */
+    /** The system property in which the launcher passes the invoked name. */
     private static final String CALLED = "aplomb.name";
 
     private ProcessName() {}
 
-    /**
-     * Takes the name under which the program was called, if the launcher told; 15 octets count. Who
-     * is looked for by it, as a proxy, does this when it serves: others count on it from then on.
-     */
+    /** Adopts the name under which the program was invoked, if the launcher passed one; the kernel keeps 15 bytes. A proxy calls this only once it is serving, because health checks take the name as proof of that. */
     public static void take() {
         String name = System.getProperty(CALLED, "");
         if (name.isEmpty()) {
@@ -42,14 +35,11 @@ public final class ProcessName {
             var _ = Files.writeString(COMMAND, name);
             overwriteFirstArgument(name.getBytes(StandardCharsets.UTF_8));
         } catch (IOException refused) {
-            LOG.debug("the name of the process: {}", refused.toString());
+            LOG.debug("cannot set the process name: {}", refused.toString());
         }
     }
 
-    /**
-     * {@code pidof} goes by the first word of the command line, the path of java, and by the name
-     * only where that word has a blank. The word keeps its length, for the others are read again.
-     */
+    /** Overwrites argv[0]. {@code pidof} matches argv[0], the path of java, and falls back to the process name only if argv[0] contains a space. The length is preserved, because the other arguments are read again later. */
     private static void overwriteFirstArgument(byte[] name) throws IOException {
         int length = ofSelf("cmdline").indexOf(0);
         String status = ofSelf("stat");

@@ -4,42 +4,26 @@ import io.aplomb.linux.SignalDisposition;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/**
- * The signals that steer a running server, as one queue of requests.
- *
- * <p>HAProxy's manual, management.txt section 4: SIGINT and SIGTERM end the process at once,
- * SIGUSR1 lets it finish its connections first. SIGHUP and SIGUSR2 reload: there is no master
- * process here that would do it. keepalived(8): SIGUSR1 and SIGUSR2 write files, SIGHUP reloads.
- *
- * <p>A process that does not manage to end is ended {@value #STOP_GRACE_MS} ms after the signal,
- * with {@link #exitCode}; virtual IPs have {@value #VRRP_STOP_GRACE_MS} ms, for their scripts, a
- * cluster's node {@value #CLUSTER_STOP_GRACE_MS} ms, for its resources, and monitoring {@value
- * #MON_STOP_GRACE_MS} ms, for its alerts.
- */
+/** Translates signals into a queue of requests for a running server. Thread-safe. <p>As in HAProxy (management.txt section 4), SIGINT and SIGTERM stop the process at once, and SIGUSR1 lets it finish its connections first. SIGHUP and SIGUSR2 reload, since there is no separate master process to do so. As in keepalived(8), VRRP dumps files on SIGUSR1 and SIGUSR2 and reloads on SIGHUP. <p>A process that fails to stop is halted with {@link #exitCode} after a grace period: {@value #STOP_GRACE_MS} ms by default, {@value #VRRP_STOP_GRACE_MS} ms for VRRP's scripts, {@value #CLUSTER_STOP_GRACE_MS} ms for a cluster node's resources, and {@value #MON_STOP_GRACE_MS} ms for the monitor's alerts. */
 public final class ProcessSignals {
-    /**
-     * Callers give a proxy 2 s to end; what is left pays for the end of the Java machine itself.
-     */
+    /** Callers allow a proxy 2 s to stop; the remainder covers the JVM's own exit. */
     static final int STOP_GRACE_MS = 1_500;
 
-    /**
-     * The addresses go at once; then scripts of {@code notify_stop} and letters have their time.
-     * Less than the 90 s after which systemd kills.
-     */
+    /** The addresses are released at once; this time is for {@code notify_stop} scripts and mail. It is below systemd's 90 s kill timeout. */
     static final int VRRP_STOP_GRACE_MS = 80_000;
 
-    /** For resources that go elsewhere first. Less than what the daemon's unit allows. */
+    /** Time to move resources to other nodes. It is below the timeout of the daemon's systemd unit. */
     static final int CLUSTER_STOP_GRACE_MS = 170_000;
 
-    /** Alerts under way have a moment to get through. */
+    /** Time for pending alerts to be delivered. */
     static final int MON_STOP_GRACE_MS = 15_000;
 
     private static final int NO_GRACE = 0;
 
-    /** What a shell adds to the number of a signal. */
+    /** The offset that shells add to a signal number in an exit status. */
     private static final int SIGNALLED = 128;
 
-    /** Each request is idempotent: a hundred waiting ones say no more than the newest. */
+    /** Requests are idempotent, so a full queue is replaced by the newest one. */
     private static final int QUEUE_LIMIT = 100;
 
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>(QUEUE_LIMIT);
@@ -48,50 +32,42 @@ public final class ProcessSignals {
     private volatile int stopSignal;
     private volatile boolean master;
 
-    /**
-     * @param stopGraceMs after which a stop halts the process; {@link #NO_GRACE} for never
-     */
+    /** @param stopGraceMs the time after a stop request at which the process is halted; {@link #NO_GRACE} for never */
     private ProcessSignals(int stopGraceMs) {
         this.stopGraceMs = stopGraceMs;
     }
 
-    /** What a signal asks for. */
+    /** The action that a signal requests. */
     public enum Request {
-        /** End now (SIGINT, SIGTERM). */
+        /** Stop immediately (SIGINT, SIGTERM). */
         STOP,
-        /** Accept nothing new, end with the last connection (SIGUSR1). */
+        /** Stop accepting connections and exit after the last one (SIGUSR1). */
         DRAIN,
-        /** Read the configuration again (SIGHUP, SIGUSR2). */
+        /** Reload the configuration (SIGHUP, SIGUSR2). */
         RELOAD,
-        /** Accept nothing for now (SIGTTOU of the proxy). */
+        /** Pause the listeners (SIGTTOU, proxy only). */
         PAUSE,
-        /** Accept again (SIGTTIN of the proxy). */
+        /** Resume the listeners (SIGTTIN, proxy only). */
         RESUME,
-        /** Write down how all stands (SIGUSR1 of the virtual IP). */
+        /** Dump the state (SIGUSR1, VRRP only). */
         WRITE_DATA,
-        /** Write down what was counted (SIGUSR2 of the virtual IP). */
+        /** Dump the statistics (SIGUSR2, VRRP only). */
         WRITE_STATISTICS,
-        /** The server has ended by itself; no signal asks for this. */
+        /** The server has stopped by itself; no signal maps to this. */
         ENDED
     }
 
-    /**
-     * Until signals are taken over, SIGINT kills, as it does HAProxy. The Java machine would exit
-     * with 130, which a caller takes for a failure.
-     */
+    /** Lets SIGINT kill the process until handlers are installed, as with HAProxy. The JVM would exit with 130, which callers treat as a failure. */
     public static void dieOfInterrupt() {
         JavaSignal.leaveToKernel("INT");
     }
 
-    /**
-     * Takes the signals of this process over, also those it was started to ignore, with the meaning
-     * they have for HAProxy.
-     */
+    /** Installs handlers with HAProxy's semantics, including for signals that were ignored at startup. */
     public static ProcessSignals install() {
         return install(STOP_GRACE_MS, Request.DRAIN, Request.RELOAD);
     }
 
-    /** The same, and those that pause listeners. */
+    /** Installs HAProxy's handlers plus those that pause and resume listeners. */
     public static ProcessSignals installForProxy() {
         ProcessSignals signals = install();
         signals.handle("TTIN", 21, Request.RESUME);
@@ -99,17 +75,17 @@ public final class ProcessSignals {
         return signals;
     }
 
-    /** The same with the meaning they have for keepalived. */
+    /** Installs handlers with keepalived's semantics. */
     public static ProcessSignals installForVrrp() {
         return install(VRRP_STOP_GRACE_MS, Request.WRITE_DATA, Request.WRITE_STATISTICS);
     }
 
-    /** Those of the cluster's daemon: all it can be told is to end. */
+    /** Installs handlers for the cluster daemon, which only acts on stop requests. */
     public static ProcessSignals installForCluster() {
         return install(CLUSTER_STOP_GRACE_MS, Request.RELOAD, Request.RELOAD);
     }
 
-    /** Mon(8) knows HUP, INT and TERM alone. */
+    /** Installs handlers for the monitor. Mon(8) handles only HUP, INT and TERM. */
     public static ProcessSignals installForMon() {
         return install(MON_STOP_GRACE_MS, Request.RELOAD, Request.RELOAD);
     }
@@ -124,30 +100,27 @@ public final class ProcessSignals {
         return signals;
     }
 
-    /**
-     * Takes requests from {@link #request} alone: for a proxy inside another program. Stopping it
-     * halts nothing.
-     */
+    /** Returns a queue that is fed only by {@link #request}, for a proxy embedded in another program. A stop request does not halt the JVM. */
     public static ProcessSignals detached() {
         return new ProcessSignals(NO_GRACE);
     }
 
-    /** From now on {@link #exitCode} tells the signal, as that of HAProxy's master does. */
+    /** Makes {@link #exitCode} reflect the stop signal, as HAProxy's master does. */
     public void exitAsMaster() {
         master = true;
     }
 
-    /** Of a process that ends as it was asked to. */
+    /** Returns the exit code for a requested stop. */
     public int exitCode() {
         return master && stopSignal != 0 ? SIGNALLED + stopSignal : 0;
     }
 
-    /** Waits for the next request. Blocks the calling thread. */
+    /** Blocks until the next request arrives. */
     public Request take() throws InterruptedException {
         return requests.take();
     }
 
-    /** Queues a request as a signal would; from any thread. */
+    /** Queues a request as a signal would. */
     public void request(Request request) {
         if (request == Request.STOP && stopGraceMs != NO_GRACE) {
             haltAfterGrace();
@@ -172,7 +145,7 @@ public final class ProcessSignals {
                 });
     }
 
-    /** On a thread of its own: what hangs when a process does not end may be any shared one. */
+    /** Halts the JVM after the grace period. Uses a dedicated thread, because any shared one may be what is stuck. */
     private void haltAfterGrace() {
         Thread.ofPlatform()
                 .daemon()

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The version of this build, from the file that Maven fills in. */
+/** The version of this build, read from a resource that Maven filters. */
 public final class ProgramVersion {
     private static final String RESOURCE = "version.txt";
 

@@ -3,39 +3,35 @@ package io.aplomb.host.process;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Where a node keeps what it must not forget. Several nodes on one machine have one each.
- *
- * @param path absolute
- */
+/** The directory of a node's persistent state. Each node on a machine has its own. @param path an absolute path */
 public record StateDirectory(Path path) {
-    /** Where nothing else is said. */
+    /** The default location. */
     public static final Path DEFAULT = Path.of("/var/lib/aplomb/cluster");
 
-    /** The option that names another. */
+    /** The option that overrides the location. */
     public static final String OPTION = "--state";
 
-    /** The variable that names another. */
+    /** The environment variable that overrides the location. */
     public static final String VARIABLE = "APLOMB_STATE";
 
-    /** That of the environment, or the usual one. */
+    /** Returns the directory that the environment specifies, or the default. */
     public static StateDirectory of(Map<String, String> environment) {
         String named = environment.getOrDefault(VARIABLE, "");
         return new StateDirectory(
                 named.isEmpty() ? DEFAULT : Path.of(named).toAbsolutePath().normalize());
     }
 
-    /** That of a path as it was typed. */
+    /** Returns the directory at a path that the user specified. */
     public static StateDirectory at(String named) {
         return new StateDirectory(Path.of(named).toAbsolutePath().normalize());
     }
 
-    /** Where the daemon answers. */
+    /** Returns the path of the daemon's admin socket. */
     public Path socket() {
         return path.resolve("admin.sock");
     }
 
-    /** There as long as the node is to start with the daemon. */
+    /** Returns the path of the file whose existence makes the node start with the daemon. */
     public Path enabled() {
         return path.resolve("enabled");
     }

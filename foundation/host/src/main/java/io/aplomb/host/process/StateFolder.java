@@ -4,24 +4,20 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where the processes of a machine keep what they must not forget. */
+/** Locates the directory in which a machine's processes keep persistent state. */
 public final class StateFolder {
 
-    /** Of a cluster's node; several nodes on one machine have one each. */
+    /** The variable that names a cluster node's state directory; each node on a shared machine has its own. */
     private static final String STATE = "APLOMB_STATE";
 
     private static final Path OF_MACHINE = Path.of("/var/lib/aplomb");
 
-    /** Of the machine's only node: it shares all else with the machine. */
+    /** The default directory of a machine's only node, which shares all other state with the machine. */
     private static final Path OF_ONLY_NODE = OF_MACHINE.resolve("cluster");
 
     private StateFolder() {}
 
-    /**
-     * The state directory of a node that has the machine not to itself.
-     *
-     * @return absolute; empty where the environment names none
-     */
+    /** Returns the state directory of a node that shares its machine with other nodes. @return an absolute path; empty if the environment names no such directory */
     public static Optional<Path> ofNode(Map<String, String> environment) {
         return Optional.of(environment.getOrDefault(STATE, ""))
                 .filter(named -> !named.isEmpty())
@@ -29,12 +25,7 @@ public final class StateFolder {
                 .filter(named -> !named.equals(OF_ONLY_NODE));
     }
 
-    /**
-     * The state directory of the node where the environment names one, else that of the machine for
-     * root and one in the home of others.
-     *
-     * @return absolute; empty where there is no home
-     */
+    /** Returns the node's state directory if the environment names one, otherwise the system-wide directory for root and a directory under the home for other users. @return an absolute path; empty if there is no home directory */
     public static Optional<Path> of(Map<String, String> environment) {
         Optional<Path> ofNode = ofNode(environment);
         if (ofNode.isPresent()) {

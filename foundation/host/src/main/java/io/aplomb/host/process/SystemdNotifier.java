@@ -9,7 +9,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells systemd how far a server is (sd_notify(3)), where systemd asked for it. */
+/** Sends a server's state to systemd (sd_notify(3)). Does nothing unless NOTIFY_SOCKET is set. */
 public final class SystemdNotifier {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.systemd");
     private static final short AF_UNIX = 1;
@@ -21,17 +21,17 @@ public final class SystemdNotifier {
         this.socket = environment.getOrDefault("NOTIFY_SOCKET", "");
     }
 
-    /** It serves, from the start or again. */
+    /** Reports that the server is ready, after startup or a reload. */
     public void ready(String status) {
         tell("READY=1\nMAINPID=" + ProcessHandle.current().pid() + "\nSTATUS=" + status);
     }
 
-    /** It takes a configuration up; {@link #ready} follows. */
+    /** Reports that a reload has started; {@link #ready} must follow. */
     public void reloading(String status) {
         tell("RELOADING=1\nMONOTONIC_USEC=" + System.nanoTime() / NS_PER_US + "\nSTATUS=" + status);
     }
 
-    /** It is about to end. */
+    /** Reports that the server is stopping. */
     public void stopping(String status) {
         tell("STOPPING=1\nSTATUS=" + status);
     }
@@ -43,11 +43,11 @@ public final class SystemdNotifier {
         try (RawSocket datagrams = RawSocket.open(AF_UNIX, RawSocket.SOCK_DGRAM, 0)) {
             datagrams.send(text.getBytes(StandardCharsets.UTF_8), address());
         } catch (SystemCallException refused) {
-            LOG.warn("systemd cannot be told: {}", refused.getMessage());
+            LOG.warn("cannot notify systemd: {}", refused.getMessage());
         }
     }
 
-    /** unix(7): a name that begins with {@code @} is abstract, and begins with a zero octet. */
+    /** Returns the socket address. A name that starts with {@code @} is abstract and starts with a zero byte (unix(7)). */
     private byte[] address() {
         byte[] path = socket.getBytes(StandardCharsets.UTF_8);
         ByteBuffer address =

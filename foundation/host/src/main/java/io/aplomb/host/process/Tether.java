@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
 
-/**
- * Ends this process when its input ends, if whoever started it asked for that: so nothing of a
- * demonstration outlives it, whatever kills it.
- */
+/** Exits this process when its standard input closes, if the parent requested that. This ensures that no process outlives a demo, however the demo is killed. */
 public final class Tether {
 
     /** Environment variable that makes a process exit when its standard input closes. */
@@ -17,14 +14,14 @@ public final class Tether {
 
     private Tether() {}
 
-    /** Watches the input from now on, where {@link #VARIABLE} is set. */
+    /** Starts watching standard input if {@code DemoCommands.TETHER} is set. */
     public static void watch(Map<String, String> environment) {
         if (environment.containsKey(VARIABLE)) {
             watch();
         }
     }
 
-    /** Watches the input from now on. What this process starts does not inherit that. */
+    /** Starts watching standard input. Child processes do not inherit this. */
     public static void watch() {
         Thread _ = Thread.ofPlatform().daemon().name("tether").start(Tether::endWithInput);
     }
@@ -33,7 +30,7 @@ public final class Tether {
         try {
             var _ = System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {
-            // As good as its end.
+            // Treat an error as end of input.
         }
         System.exit(FAILED);
     }

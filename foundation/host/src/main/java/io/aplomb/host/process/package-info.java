@@ -1,4 +1,4 @@
-/** What the operating system expects of a server: signals, a pid file, a life in the background. */
+/** Operating system integration for server processes: signals, pid files, privileges and running in the background. */
 @NullMarked
 package io.aplomb.host.process;
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One command line being carried out, seen from the daemon. */
+/** Daemon side of one admin connection: reads the command line, runs it and streams the output back. */
 final class AdminCall {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
     private static final int BUFFER_BYTES = 16 << 10;
@@ -27,10 +27,10 @@ final class AdminCall {
     private final AdminHandler handler;
     private final OutputStream toCaller;
 
-    /** Stands for the end of the stream in the queue. */
-    private static final Frame GONE = Frame.of(Frame.Kind.FAILED, "the caller is gone");
+    /** Sentinel that marks the end of the stream in the reply queue. */
+    private static final Frame GONE = Frame.of(Frame.Kind.FAILED, "the client has disconnected");
 
-    /** An answer is asked for one at a time, so more than one never wait. */
+    /** Replies from the client. Requests are sent one at a time, so at most one reply is pending. */
     private final BlockingQueue<Frame> answers = new ArrayBlockingQueue<>(2);
 
     AdminCall(SocketChannel channel, AdminHandler handler) {
@@ -39,7 +39,7 @@ final class AdminCall {
         this.toCaller = new ChannelOutput(channel);
     }
 
-    /** Writes all of it, however slowly it is taken. */
+    /** Output stream that blocks until the channel has accepted every byte. */
     private static final class ChannelOutput extends OutputStream {
         private final SocketChannel channel;
 
@@ -102,7 +102,7 @@ final class AdminCall {
                 answers.put(frame);
             }
         } catch (IOException gone) {
-            LOG.debug("a caller is gone: {}", gone.getMessage());
+            LOG.debug("a client has disconnected: {}", gone.getMessage());
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
@@ -170,7 +170,7 @@ final class AdminCall {
                 return answer;
             } catch (InterruptedException gone) {
                 Thread.currentThread().interrupt();
-                throw new IOException("the caller is gone", gone);
+                throw new IOException("the client has disconnected", gone);
             }
         }
 

@@ -12,11 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The caller's end of the socket. */
+/** Client for the admin socket. */
 public final class AdminClient {
     private AdminClient() {}
 
-    /** Nobody answers at the socket. */
+    /** Thrown when no process is listening on the socket. */
     public static final class NobodyThereException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -25,16 +25,10 @@ public final class AdminClient {
         }
     }
 
-    /**
-     * Has a command line carried out by the daemon and passes everything on.
-     *
-     * @return the exit code
-     * @throws NobodyThereException where no daemon runs
-     * @throws IOException where it was cut off
-     */
+    /** Runs a command line in the daemon, relaying its output and its requests for files and input. @return the exit code @throws NobodyThereException if no daemon is running @throws IOException if the connection is lost */
     public static int carryOut(Path socket, Caller caller) throws IOException {
         try (SocketChannel channel = connect(socket)) {
-            // two directions of one channel must not share a lock
+            // The two directions of one channel must not share a lock.
             OutputStream out = Channels.newOutputStream(channel);
             InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
             Frame.request(caller.request()).write(out);
@@ -42,7 +36,7 @@ public final class AdminClient {
             while (code.isEmpty()) {
                 Frame frame = Frame.read(in);
                 if (frame == null) {
-                    throw new IOException("the daemon ended before it had answered");
+                    throw new IOException("the daemon closed the connection before replying");
                 }
                 code = take(frame, caller, in, out);
             }
@@ -84,7 +78,7 @@ public final class AdminClient {
             case WRITE -> {
                 Frame content = Frame.read(in);
                 if (content == null || content.kind() != Frame.Kind.CONTENT) {
-                    throw new IOException("the daemon did not say what to write");
+                    throw new IOException("the daemon sent a write request without content");
                 }
                 answer(
                         out,
@@ -110,7 +104,7 @@ public final class AdminClient {
                                             caller.key(Long.parseLong(frame.text()))
                                                     .map(String::valueOf)));
             case REQUEST, CONTENT, FAILED ->
-                    throw new IOException("a daemon does not say " + frame.kind());
+                    throw new IOException("unexpected message from the daemon: " + frame.kind());
         }
         return Optional.empty();
     }

@@ -1,13 +1,8 @@
 package io.aplomb.host.rpc;
 
-/** Carries out command lines. */
+/** Handler for the command lines received on an admin socket. */
 @FunctionalInterface
 public interface AdminHandler {
-    /**
-     * Carries one out, on a thread of its own. It is interrupted when the caller is gone.
-     *
-     * @return the exit code
-     * @throws InterruptedException when the caller is gone
-     */
+    /** Executes one command line on a dedicated thread, which is interrupted if the client disconnects. @return the exit code @throws InterruptedException if the client disconnects */
     int carryOut(Caller caller) throws InterruptedException;
 }

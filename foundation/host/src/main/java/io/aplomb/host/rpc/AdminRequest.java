@@ -4,29 +4,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A command line.
- *
- * @param words the name of the program first: {@code pcs}, {@code crm_mon}
- * @param environment the variables that mean something to those programs
- * @param columns of the terminal; 0 where output is no terminal
- * @param rows likewise
- */
+/** Immutable command line together with the client's environment and terminal size. @param words the arguments, starting with the program name, such as {@code pcs} or {@code crm_mon} @param environment the environment variables that those programs use @param columns the terminal width, or 0 if the output is not a terminal @param rows the terminal height, or 0 if the output is not a terminal */
 public record AdminRequest(
         List<String> words, Map<String, String> environment, int columns, int rows) {
 
-    /** Keeps unmodifiable copies. */
+    /** Makes unmodifiable copies of the collections. */
     public AdminRequest {
         words = List.copyOf(words);
         environment = Map.copyOf(new LinkedHashMap<>(environment));
     }
 
-    /** Whether a person looks at the output. */
+    /** Returns whether the output goes to a terminal. */
     public boolean isTerminal() {
         return columns > 0;
     }
 
-    /** A variable, or what is put there without it. */
+    /** Returns the value of an environment variable, or {@code defaultValue} if it is not set. */
     public String environment(String name, String otherwise) {
         return environment.getOrDefault(name, otherwise);
     }

@@ -21,31 +21,28 @@ import jdk.net.UnixDomainPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The daemon's end of the socket, and that of every process that answers in the same way. Each
- * connection has a virtual thread.
- */
+/** Server for the admin socket, used by the daemon and by every other process that speaks the same protocol. Each connection runs on its own virtual thread. <p>Thread-safe. */
 public final class AdminServer implements AutoCloseable {
-    /** A unix socket's path cannot be longer (unix(7): {@code sun_path}). */
+    /** Maximum length of a unix socket path (unix(7): {@code sun_path}). */
     private static final int MAX_PATH_BYTES = 107;
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
 
     private static final int BACKLOG = 64;
 
-    /** More at once wait: agents of many resources may ask at the same time. */
+    /** Limit on concurrent connections; further clients wait. It is high because the agents of many resources may call at once. */
     private static final int MAX_CALLERS = 256;
 
     private static final long PAUSE_NS = 100_000_000;
 
-    /** By number: a machine without a list of users has it, too. */
+    /** The root user as a numeric ID, which also resolves on a machine without a user database. */
     private static final String ROOT = "0";
 
     private final Path path;
     private final ServerSocketChannel listener;
     private final AdminHandler handler;
 
-    /** Known from the start: later the process may be another user, and not see the socket. */
+    /** Resolved at startup, because the process may later switch user and lose access to the socket file. */
     private final Set<UserPrincipal> mayAsk;
 
     private final Semaphore places = new Semaphore(MAX_CALLERS);
@@ -62,17 +59,12 @@ public final class AdminServer implements AutoCloseable {
         this.handler = handler;
     }
 
-    /**
-     * Opens the socket and answers from now on.
-     *
-     * @throws IOException when that is refused, or another process answers there; the message is
-     *     for a person
-     */
+    /** Binds the socket and starts accepting connections. @throws IOException if binding fails or another process is listening on the path; the message is suitable for the operator */
     public static AdminServer open(Path path, AdminHandler handler) throws IOException {
         if (path.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length
                 > MAX_PATH_BYTES) {
             throw new IOException(
-                    path + ": the path of a socket has at most " + MAX_PATH_BYTES + " octets");
+                    path + ": a socket path is limited to " + MAX_PATH_BYTES + " bytes");
         }
         if (Files.exists(path)) {
             removeLeftover(path);
@@ -96,7 +88,7 @@ public final class AdminServer implements AutoCloseable {
         return server;
     }
 
-    /** Another process answers there. */
+    /** Thrown when another process is already listening on the socket. */
     public static final class AnsweredException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -105,7 +97,7 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    /** A socket that a killed process left refuses connections. */
+    /** Deletes a socket left by a killed process, which is recognized by its refusing connections. */
     private static void removeLeftover(Path path) throws IOException {
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             throw new AnsweredException(path);
@@ -126,7 +118,7 @@ public final class AdminServer implements AutoCloseable {
                 places.release();
                 if (listener.isOpen()) {
                     LOG.warn("{}: {}", path, failure.getMessage());
-                    LockSupport.parkNanos(PAUSE_NS); // no descriptor left, perhaps
+                    LockSupport.parkNanos(PAUSE_NS); // possibly out of file descriptors
                 }
             } catch (InterruptedException ended) {
                 Thread.currentThread().interrupt();
@@ -144,7 +136,7 @@ public final class AdminServer implements AutoCloseable {
                         .write(java.nio.channels.Channels.newOutputStream(caller));
             }
         } catch (IOException gone) {
-            LOG.debug("a caller is gone: {}", gone.getMessage());
+            LOG.debug("a client has disconnected: {}", gone.getMessage());
         } finally {
             callers.remove(caller);
             places.release();
@@ -153,13 +145,13 @@ public final class AdminServer implements AutoCloseable {
 
     private static final java.nio.charset.Charset UTF_8 = java.nio.charset.StandardCharsets.UTF_8;
 
-    /** The permissions of a socket do not count on every system: who calls is looked at, too. */
+    /** Checks the peer's credentials, because not every system enforces the permissions of a socket file. */
     private boolean mayAsk(SocketChannel caller) throws IOException {
         UnixDomainPrincipal peer = caller.getOption(ExtendedSocketOptions.SO_PEERCRED);
         return mayAsk.contains(peer.user());
     }
 
-    /** Takes nothing more, and lets go of who is there. */
+    /** Stops accepting connections, interrupts the running commands and deletes the socket file. */
     @Override
     public void close() throws IOException {
         listener.close();

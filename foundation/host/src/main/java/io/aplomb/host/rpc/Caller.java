@@ -4,47 +4,26 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Optional;
 
-/**
- * Who gave a command line: where output goes and where files are. It is used by one thread at a
- * time.
- */
+/** The client that issued a command line, giving access to its output streams, files and terminal. <p>Not thread-safe. */
 public interface Caller {
-    /** What was asked. */
+    /** Returns the command line. */
     AdminRequest request();
 
-    /** Standard output. */
+    /** Returns the client's standard output. */
     PrintStream out();
 
-    /** Standard error. */
+    /** Returns the client's standard error. */
     PrintStream err();
 
-    /**
-     * The content of a file of the caller's.
-     *
-     * @param path relative ones from the caller's directory; {@code -} for standard input
-     * @throws IOException where it cannot be read; the message is the reason without the path
-     */
+    /** Reads a file with the client's permissions. @param path a path, resolved against the client's working directory, or {@code -} for standard input @throws IOException if the file cannot be read; the message gives the reason without the path */
     byte[] readFile(String path) throws IOException;
 
-    /**
-     * Writes a file of the caller's, whole or not at all.
-     *
-     * @throws IOException where it cannot be written; the message is the reason without the path
-     */
+    /** Writes a file atomically with the client's permissions. @throws IOException if the file cannot be written; the message gives the reason without the path */
     void writeFile(String path, byte[] content) throws IOException;
 
-    /**
-     * Asks the person.
-     *
-     * @param secret whether what is typed is not to be seen
-     * @return one line; empty where nobody can be asked
-     */
+    /** Prompts the user for one line of input. @param secret whether to hide the typed characters @return the line, or empty if the user cannot be prompted */
     Optional<String> ask(String prompt, boolean secret) throws IOException;
 
-    /**
-     * The next key that was pressed, for a live view; waits no longer than said.
-     *
-     * @return empty when none was pressed in time
-     */
+    /** Waits up to {@code waitMs} for a key press, for use by live views. @return the key, or empty on timeout */
     Optional<Character> key(long waitMs) throws IOException;
 }

@@ -16,38 +16,38 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One message on the socket: its kind (1 octet), its length (4 octets), its content. */
+/** One message on the admin socket: kind (1 byte), length (4 bytes) and content. */
 record Frame(Kind kind, byte[] content) {
 
-    /** A whole configuration fits well; more is not kept in memory for anybody. */
+    /** Limit on the content size. It leaves ample room for a whole configuration and bounds memory use. */
     static final int MAX_BYTES = 32 << 20;
 
-    /** Changed whenever the meaning of a frame is. */
+    /** Protocol version. Change it whenever the meaning of a frame changes. */
     static final int VERSION = 1;
 
     private static final int MAX_STRINGS = 10_000;
 
-    /** What a message is. The order is the number on the wire. */
+    /** Message type. The ordinal is the value on the wire. */
     enum Kind {
-        /** From the caller, first: the command line. */
+        /** Client to server, always first: the command line. */
         REQUEST,
-        /** To the caller: standard output. */
+        /** Server to client: standard output. */
         OUT,
-        /** To the caller: standard error. */
+        /** Server to client: standard error. */
         ERR,
-        /** To the caller, last: the exit code in decimal. */
+        /** Server to client, always last: the exit code in decimal. */
         EXIT,
-        /** To the caller: the path of a file to read. */
+        /** Server to client: the path of a file to read. */
         READ,
-        /** To the caller: a path and, in the next {@link #CONTENT}, what to write there. */
+        /** Server to client: the path of a file to write. The data follows in a {@link #CONTENT} frame. */
         WRITE,
-        /** Either way: the content of a file, or any text asked for. */
+        /** Either direction: the content of a file, or other requested text. */
         CONTENT,
-        /** From the caller: it could not be done; the reason. */
+        /** Client to server: the reason why a request failed. */
         FAILED,
-        /** To the caller: a question; the first octet tells whether the answer is secret. */
+        /** Server to client: a prompt. The first byte indicates whether the input is secret. */
         ASK,
-        /** To the caller: how many milliseconds to wait for a key. */
+        /** Server to client: the number of milliseconds to wait for a key press. */
         KEY
     }
 
@@ -69,26 +69,22 @@ record Frame(Kind kind, byte[] content) {
         out.flush();
     }
 
-    /**
-     * The next one; null at the end.
-     *
-     * @throws IOException for what is no frame, and where the stream ends inside one
-     */
+    /** Reads the next frame, or returns null at the end of the stream. @throws IOException if the frame is malformed or truncated */
     static @Nullable Frame read(InputStream in) throws IOException {
         int kind = in.read();
         if (kind < 0) {
             return null;
         }
         if (kind >= Kind.values().length) {
-            throw new IOException("there is no message of kind " + kind);
+            throw new IOException("unknown message kind " + kind);
         }
         int length = new DataInputStream(in).readInt();
         if (length < 0 || length > MAX_BYTES) {
-            throw new IOException("a message of " + length + " octets is too long");
+            throw new IOException("a message of " + length + " bytes is too long");
         }
         byte[] content = in.readNBytes(length);
         if (content.length < length) {
-            throw new EOFException("the message ends too early");
+            throw new EOFException("the message is truncated");
         }
         return new Frame(Kind.values()[kind], content);
     }
@@ -116,14 +112,13 @@ record Frame(Kind kind, byte[] content) {
 
     AdminRequest request() throws IOException {
         if (kind != Kind.REQUEST) {
-            throw new IOException("the command line comes first, not " + kind);
+            throw new IOException("expected the command line as the first message, got " + kind);
         }
         try (DataInputStream data = new DataInputStream(new ByteArrayInputStream(content))) {
             int version = data.readUnsignedByte();
             if (version != VERSION) {
                 throw new IOException(
-                        "the daemon is of another version than the program that was called: restart"
-                                + " it");
+                        "the daemon and this program have different versions: restart the daemon");
             }
             int columns = data.readInt();
             int rows = data.readInt();
@@ -149,14 +144,14 @@ record Frame(Kind kind, byte[] content) {
     private static List<String> readAll(DataInputStream data) throws IOException {
         int count = data.readInt();
         if (count < 0 || count > MAX_STRINGS) {
-            throw new IOException(count + " words are too many");
+            throw new IOException("too many arguments: " + count);
         }
         List<String> strings = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int length = data.readInt();
             byte[] encoded = length < 0 ? new byte[0] : data.readNBytes(length);
             if (encoded.length != length) {
-                throw new EOFException("the message ends too early");
+                throw new EOFException("the message is truncated");
             }
             strings.add(new String(encoded, StandardCharsets.UTF_8));
         }

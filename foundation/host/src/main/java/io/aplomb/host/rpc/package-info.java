@@ -1,10 +1,4 @@
-/**
- * Where the words of a person reach the daemon: a unix socket for its owner and the administrator
- * alone. One connection carries one command line there and its output back.
- *
- * <p>The daemon never opens a file for a caller: it asks the caller's process for it, so that the
- * caller's rights and the caller's directory are those that count.
- */
+/** Admin socket of the daemon: a unix socket that only its owner and root may use. Each connection carries one command line and its output. <p>The daemon never opens a file on behalf of a client. It asks the client process to do so, so that the client's permissions and working directory apply. */
 @NullMarked
 package io.aplomb.host.rpc;
 

@@ -10,11 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/**
- * Files that only their owner may read, and that are there as a whole or not at all: after a loss
- * of power too, a reader finds the old content or the new. Any thread; two writers of one file
- * leave the content of one of them.
- */
+/** Atomic writes of files that only their owner can read. A reader sees either the old or the new content, even after a power failure. <p>Thread-safe. Of two concurrent writes to one file, one wins. */
 public final class SecretFile {
 
     private static final String FILE_MODE = "rw-------";
@@ -22,7 +18,7 @@ public final class SecretFile {
 
     private SecretFile() {}
 
-    /** Writes a file of mode 0600, in a folder that is made with mode 0700 when it is not there. */
+    /** Writes a file with mode 0600, creating its directory with mode 0700 if necessary. */
     public static void write(Path file, byte[] content) throws IOException {
         Path folder = folderOf(file);
         makeFolder(folder);
@@ -52,7 +48,7 @@ public final class SecretFile {
         sync(folder);
     }
 
-    /** Removes a file for good; nothing happens when it is not there. */
+    /** Deletes a file durably. Does nothing if it does not exist. */
     public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
             sync(folderOf(file));
@@ -71,12 +67,12 @@ public final class SecretFile {
     private static Path folderOf(Path file) {
         Path parent = file.toAbsolutePath().getParent();
         if (parent == null) {
-            throw new IllegalArgumentException(file + " names no file");
+            throw new IllegalArgumentException(file + " is not a file path");
         }
         return parent;
     }
 
-    /** A rename is on the disk when its folder is (rename(2), fsync(2)). */
+    /** Syncs a directory, which makes a rename in it durable (rename(2), fsync(2)). */
     private static void sync(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder, Set.of(StandardOpenOption.READ))) {
             channel.force(true);

@@ -5,10 +5,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * Believes every certificate: who shows it has its key, and that is all it says. For who decides
- * afterwards whom to believe, and for who asks only whether somebody answers.
- */
+/** Trust manager that accepts every certificate, so that a handshake proves only possession of the key. For callers that decide on trust after the handshake, or that only check whether a server responds. */
 public final class TrustEverybody extends X509ExtendedTrustManager {
 
     @Override

@@ -2,11 +2,11 @@ package io.aplomb.host.text;
 
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The usual sorts of options. */
+/** Factories for common kinds of picocli options. */
 public final class Options {
     private Options() {}
 
-    /** One that is there or not. */
+    /** Returns a boolean option. */
     public static OptionSpec flag(String name, String description) {
         return OptionSpec.builder(name)
                 .type(boolean.class)
@@ -15,16 +15,12 @@ public final class Options {
                 .build();
     }
 
-    /** The same, with a short name. */
+    /** Returns the option with an additional short name. */
     public static OptionSpec flag(String letter, String name, String description) {
         return flag(name, description).toBuilder().names(letter, name).build();
     }
 
-    /**
-     * One with a word after it.
-     *
-     * @param label how the help calls the word
-     */
+    /** Returns an option that takes one string. @param label the argument's name in the help */
     public static OptionSpec text(String name, String label, String description) {
         return OptionSpec.builder(name)
                 .type(String.class)
@@ -34,16 +30,16 @@ public final class Options {
                 .build();
     }
 
-    /** The same, with a short name. */
+    /** Returns the option with an additional short name. */
     public static OptionSpec text(String letter, String name, String label, String description) {
         return text(name, label, description).toBuilder().names(letter, name).build();
     }
 
-    /** For every command. */
+    /** Returns the help option. */
     public static OptionSpec help() {
         return OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
-                .description("Print this text and end.")
+                .description("Print this help and exit.")
                 .build();
     }
 }

@@ -7,32 +7,28 @@ import java.util.Optional;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** Which of the two languages people are spoken to, and the option that says so. Pure. */
+/** Selects English or French for messages, from the {@code --lang} option or the environment. */
 public final class SpokenLanguage {
 
     /** The name of {@link #option}. */
     public static final String OPTION = "--lang";
 
-    /** The launcher sets LC_ALL for the Java machine, so that one tells nothing. */
+    /** LC_ALL is ignored, because the launcher sets it for the JVM. */
     private static final List<String> VARIABLES = List.of("LANGUAGE", "LC_MESSAGES", "LANG");
 
     private SpokenLanguage() {}
 
-    /** For any command that speaks both. */
+    /** Returns the option for commands that support both languages. */
     public static OptionSpec option() {
-        return Options.text(OPTION, "en|fr", "The language; the environment's if not given.");
+        return Options.text(OPTION, "en|fr", "The language (default: from the environment).");
     }
 
-    /** What a command line says of it; {@link #problem} tells whether that is a language. */
+    /** Returns the option's value, unvalidated; see {@link #problem}. */
     public static Optional<String> asked(ParseResult command) {
         return Optional.ofNullable(command.matchedOptionValue(OPTION, null));
     }
 
-    /**
-     * {@code --lang} decides, else the first variable that is set (locale(7)).
-     *
-     * @param asked the value of {@code --lang}
-     */
+    /** Returns whether to use French, according to {@code --lang} or else the first locale variable that is set (locale(7)). @param asked the value of {@code --lang} */
     public static boolean isFrench(Optional<String> asked, Map<String, String> environment) {
         return isFrench(
                 asked.orElseGet(
@@ -44,7 +40,7 @@ public final class SpokenLanguage {
                                         .orElse("")));
     }
 
-    /** Why a value of {@code --lang} is refused; empty where it is none of that. */
+    /** Returns the error for an invalid {@code --lang} value; empty if it is valid. */
     public static Optional<String> problem(String asked) {
         return isFrench(asked) || lower(asked).startsWith("en")
                 ? Optional.empty()

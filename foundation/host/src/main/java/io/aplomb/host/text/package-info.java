@@ -1,4 +1,4 @@
-/** What several commands need of texts. */
+/** Text and option utilities shared by several commands. */
 @NullMarked
 package io.aplomb.host.text;
 

@@ -33,7 +33,7 @@ class DeskTest {
         environment = Map.of(RunFolder.VARIABLE, folder.toString());
     }
 
-    /** Has one virtual IP, and a configuration that is refused. */
+    /** A service with one virtual IP and an invalid configuration. */
     private record Clerk(String component, String virtualIp) implements Attendant {
         @Override
         public ProcessPart part() {

@@ -56,7 +56,7 @@ class PlatformJsonTest {
             assertThatThrownBy(() -> PlatformJson.read(foreign, Picture.class))
                     .as(foreign)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("Picture");
+                    .hasMessageContaining(Picture.class.getSimpleName());
         }
         assertThatThrownBy(() -> PlatformJson.read("{\"kind\":\"Fly\"}", Action.class))
                 .hasMessageContaining("Fly");

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lines to a unix datagram socket that stands in for {@code /dev/log}. */
+/** Tests the appender against a unix datagram socket that replaces {@code /dev/log}. */
 class SyslogAppenderTest {
     private static final Instant TIME = Instant.parse("2026-11-05T14:03:05.120Z");
 
-    /** Far more than net.unix.max_dgram_qlen, the number of datagrams that may wait. */
+    /** Far above net.unix.max_dgram_qlen, the limit on queued datagrams. */
     private static final int TOO_MANY = 10_000;
 
     @TempDir private Path folder;

@@ -196,7 +196,7 @@ class AdminSocketTest {
         return new AdminRequest(List.of("pcs"), Map.of(), 0, 0);
     }
 
-    /** A caller with files in memory, whose both outputs go to one place. */
+    /** A client with in-memory files, whose standard output and error share one buffer. */
     private static final class Person implements Caller {
         private final AdminRequest request;
         private final ByteArrayOutputStream said = new ByteArrayOutputStream();

@@ -57,7 +57,7 @@ class TextDifferenceTest {
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
     }
 
-    /** As patch(1) does it. */
+    /** Applies a diff as patch(1) does. */
     private static List<String> patched(List<String> before, String difference) {
         if (difference.isEmpty()) {
             return before;

@@ -8,15 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** The cache directives of a request or a response: RFC 9111 section 5.2. */
+/** Cache directives of a request or response (RFC 9111 section 5.2). Immutable. */
 public final class CacheControl {
 
-    /** Section 1.2.2: what any greater number of seconds counts as. */
+    /** Larger numbers of seconds are capped at this value (section 1.2.2). */
     private static final long MAX_DELTA_SECONDS = 1L << 31;
 
     private final Map<String, String> directives = new HashMap<>();
 
-    /** Reads them; of two with one name the first counts (section 4.2.1). */
+    /** Parses the directives. If one is repeated, the first occurrence applies (section 4.2.1). */
     public CacheControl(HttpHead head) {
         for (String directive : ListValue.of(head, FieldName.CACHE_CONTROL)) {
             String[] parts = directive.split("=", 2);
@@ -31,17 +31,17 @@ public final class CacheControl {
         }
     }
 
-    /** Whether a directive, named in lower case, is there with or without an argument. */
+    /** Returns whether the directive with this lower-case name is present, with or without an argument. */
     public boolean has(String name) {
         return directives.containsKey(name);
     }
 
-    /** Section 3: whether a shared cache may keep this response and reuse it without validation. */
+    /** Returns whether a shared cache may store this response and reuse it without validation (section 3). */
     public boolean allowsSharing() {
         return !has("no-store") && !has("private") && !has("no-cache");
     }
 
-    /** The argument of a directive; 0 if it is no number, which makes a response stale. */
+    /** Returns the argument of a directive, or 0 if it is not a number, which makes the response stale. */
     OptionalLong seconds(String name) {
         String argument = directives.get(name);
         return argument == null
@@ -49,7 +49,7 @@ public final class CacheControl {
                 : OptionalLong.of(deltaSeconds(argument).orElse(0));
     }
 
-    /** Section 1.2.2; empty for anything but digits. */
+    /** Parses delta-seconds (section 1.2.2). Returns empty unless the text consists of digits. */
     static OptionalLong deltaSeconds(String text) {
         long seconds = 0;
         for (int i = 0; i < text.length(); i++) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Sets of content codings (RFC 9110 section 8.4.1), one bit for each in IANA's registry. */
+/** Bit sets of content codings (RFC 9110 section 8.4.1), with one bit per coding in the IANA registry. */
 final class Codings {
 
     private static final List<String> REGISTERED =
@@ -23,19 +23,19 @@ final class Codings {
                     "zstd");
     private static final int IDENTITY = 1;
 
-    /** Stands for all codings that are not registered. */
+    /** Bit for all unregistered codings. */
     static final int UNKNOWN = 1 << REGISTERED.size();
 
     private static final int ALL = UNKNOWN - 1;
 
-    /** No client lists so many in earnest; HAProxy has the same bound. */
+    /** No legitimate client lists this many; HAProxy has the same limit. */
     private static final int MAX_LISTED = 16;
 
     private static final Pattern WEIGHT_ZERO = Pattern.compile("(?i);\\s*q=0(\\.0*)?\\s*(;|$)");
 
     private Codings() {}
 
-    /** Those applied to a response. */
+    /** Returns the codings applied to a response. */
     static int applied(HttpHead response) {
         int codings = 0;
         for (String name : ListValue.of(response, FieldName.CONTENT_ENCODING)) {
@@ -44,7 +44,7 @@ final class Codings {
         return codings == 0 ? IDENTITY : codings;
     }
 
-    /** Those a request accepts (RFC 9110 section 12.5.3); none if it lists too many. */
+    /** Returns the codings that a request accepts (RFC 9110 section 12.5.3), or none if it lists too many. */
     static int accepted(HttpHead request) {
         if (!request.contains(FieldName.ACCEPT_ENCODING)) {
             return ALL;

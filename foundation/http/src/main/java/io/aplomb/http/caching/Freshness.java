@@ -7,21 +7,10 @@ import io.aplomb.http.ListValue;
 import java.util.List;
 import java.util.OptionalLong;
 
-/**
- * How long a response may be reused by a shared cache: RFC 9111 section 4.2. The Date field plays
- * no part, so that a server whose clock is late still has its {@code max-age}.
- *
- * @param lifetimeSeconds the age at which it becomes stale
- * @param initialAgeSeconds its age when it was received
- */
+/** Period for which a shared cache may reuse a response (RFC 9111 section 4.2). The Date field is ignored, so a server with a slow clock still gets its full {@code max-age}. @param lifetimeSeconds the age at which the response becomes stale @param initialAgeSeconds its age when it was received */
 public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
 
-    /**
-     * Of a response that is received now.
-     *
-     * @param heuristicSeconds the lifetime of one that states none but has a validator (section
-     *     4.2.2)
-     */
+    /** Computes the freshness of a response received now. @param heuristicSeconds the lifetime of a response that has a validator but no explicit lifetime (section 4.2.2) */
     public static Freshness of(HttpHead response, long nowEpochSecond, long heuristicSeconds) {
         List<String> ages = ListValue.of(response, FieldName.AGE);
         OptionalLong age =
@@ -31,13 +20,14 @@ public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
         }
         boolean validated =
                 response.contains(FieldName.ETAG) || response.contains(FieldName.LAST_MODIFIED);
-        // What another cache has kept on a guess is not kept for a second guess.
+        // Do not add a second heuristic lifetime to a response that another cache has already
+        // stored.
         long guess = validated && age.getAsLong() == 0 ? heuristicSeconds : 0;
         return new Freshness(
                 explicitLifetime(response, nowEpochSecond).orElse(guess), age.getAsLong());
     }
 
-    /** For how long after its arrival it is fresh; 0 if it came stale. */
+    /** Returns how long the response stays fresh after arrival, or 0 if it arrived stale. */
     public long remainingSeconds() {
         return Math.max(0, lifetimeSeconds - initialAgeSeconds);
     }
@@ -49,7 +39,7 @@ public record Freshness(long lifetimeSeconds, long initialAgeSeconds) {
         if (stated.isPresent() || !response.contains(FieldName.EXPIRES)) {
             return stated;
         }
-        // Section 5.3: what is no date lies in the past.
+        // Section 5.3: an invalid date means a time in the past.
         long expires =
                 HttpDate.parse(response.firstValue(FieldName.EXPIRES), nowEpochSecond).orElse(0);
         return OptionalLong.of(Math.max(0, expires - nowEpochSecond));

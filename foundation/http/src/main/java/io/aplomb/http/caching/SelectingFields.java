@@ -7,13 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What a request says in the fields that responses may vary on (RFC 9111 section 4.1). A copy:
- * later edits of the request do not change it.
- *
- * @param acceptedCodings Accept-Encoding, normalised to a set
- * @param values the lines of each other field that the cache can vary on
- */
+/** Immutable copy of the request fields on which responses may vary (RFC 9111 section 4.1). @param acceptedCodings Accept-Encoding, normalized to a bit set @param values the lines of each other field on which the cache can vary */
 public record SelectingFields(int acceptedCodings, Map<FieldName, List<String>> values) {
 
     /** Selects only responses that do not vary. */

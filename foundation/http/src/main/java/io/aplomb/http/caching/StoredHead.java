@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The head of a response as a cache keeps it (RFC 9111 section 3.1). Immutable. */
+/** Response head as stored in a cache (RFC 9111 section 3.1). Immutable. */
 public final class StoredHead {
 
-    /** Those of one hop, and Age, which is computed for each use. */
+    /** Hop-by-hop fields, and Age, which is computed for each use. */
     private static final Set<FieldName> LEFT_OUT =
             Set.of(
                     FieldName.AGE,
@@ -28,7 +28,7 @@ public final class StoredHead {
     private final long contentLength;
     private final int sizeBytes;
 
-    /** Copies a response that came with a length or in chunks. */
+    /** Copies the head of a response framed by Content-Length or chunks. */
     public StoredHead(HttpHead response) {
         minorVersion = response.minorVersion();
         status = response.status();
@@ -44,12 +44,12 @@ public final class StoredHead {
         fields.removeIf(field -> LEFT_OUT.contains(field.name()));
     }
 
-    /** Its size on the wire. */
+    /** Returns the size on the wire. */
     public int sizeBytes() {
         return sizeBytes;
     }
 
-    /** Makes a head this response, with an Age field (section 4); false if it does not fit. */
+    /** Fills a head with this response and an Age field (section 4). Returns false if it does not fit. */
     public boolean copyTo(HttpHead head, long ageSeconds) {
         head.startResponse(minorVersion, status, "");
         boolean fits = head.setStatus(status, reason);

@@ -6,18 +6,13 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import java.util.OptionalLong;
 
-/**
- * What conditional requests are compared with: RFC 9111 section 4.3.2.
- *
- * @param opaqueTag the entity tag in its quotes, without the mark of weakness; empty for none
- * @param modifiedEpochSecond Last-Modified, else Date, else when the response was received
- */
+/** Validators of a stored response, for evaluating conditional requests (RFC 9111 section 4.3.2). @param opaqueTag the quoted entity tag without its weakness prefix, or empty @param modifiedEpochSecond Last-Modified, or else Date, or else the time of receipt */
 public record Validators(String opaqueTag, long modifiedEpochSecond) {
 
     private static final FieldName IF_NONE_MATCH = FieldName.of("If-None-Match");
     private static final FieldName IF_MODIFIED_SINCE = FieldName.of("If-Modified-Since");
 
-    /** Of a response that is received now. */
+    /** Extracts the validators of a response received now. */
     public static Validators of(HttpHead response, long nowEpochSecond) {
         return new Validators(
                 opaque(response.firstValue(FieldName.ETAG)),
@@ -28,7 +23,7 @@ public record Validators(String opaqueTag, long modifiedEpochSecond) {
                                                 .orElse(nowEpochSecond)));
     }
 
-    /** Whether a GET or HEAD is to be answered with 304: RFC 9110 section 13.2.2, steps 3 and 4. */
+    /** Returns whether a GET or HEAD request should get a 304 (RFC 9110 section 13.2.2, steps 3 and 4). */
     public boolean isNotModified(HttpHead request, long nowEpochSecond) {
         if (request.contains(IF_NONE_MATCH)) {
             return ListValue.of(request, IF_NONE_MATCH).stream().anyMatch(this::matchesWeakly);

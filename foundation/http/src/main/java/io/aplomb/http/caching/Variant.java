@@ -8,20 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The secondary key of a stored response: which requests for its URI it answers (RFC 9111 section
- * 4.1).
- *
- * @param codings the set that a request has to accept, empty unless it varies on Accept-Encoding
- * @param values what a request has to say in the other fields that Vary names
- */
+/** Secondary cache key, which selects the requests for a URI that a stored response satisfies (RFC 9111 section 4.1). @param codings the codings that a request must accept; empty unless the response varies on Accept-Encoding @param values the values that a request must have in the other fields named by Vary */
 public record Variant(int codings, Map<FieldName, List<String>> values) {
 
     public Variant {
         values = Map.copyOf(values);
     }
 
-    /** Of the response to a request; empty if it varies on something that is not known. */
+    /** Returns the variant of a response, or empty if it varies on an unsupported field or coding. */
     public static Optional<Variant> of(HttpHead response, SelectingFields request) {
         int codings = 0;
         Map<FieldName, List<String>> values = new HashMap<>();
@@ -49,7 +43,7 @@ public record Variant(int codings, Map<FieldName, List<String>> values) {
                 && request.values().entrySet().containsAll(values.entrySet());
     }
 
-    /** What it keeps of the request. */
+    /** Returns the size of the stored request values. */
     public int sizeBytes() {
         return values.values().stream().flatMap(List::stream).mapToInt(String::length).sum();
     }

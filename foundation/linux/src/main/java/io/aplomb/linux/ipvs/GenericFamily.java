@@ -7,12 +7,12 @@ import io.aplomb.linux.netlink.NetlinkSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** The number the kernel gave to a generic netlink family, {@code <linux/genetlink.h>}. */
+/** Lookup of the numeric ID of a generic netlink family ({@code <linux/genetlink.h>}). */
 final class GenericFamily {
 
     static final int NETLINK_GENERIC = 16;
 
-    /** GENL_ID_CTRL: the family that knows the others. */
+    /** GENL_ID_CTRL: the controller family, which resolves family names. */
     private static final int CONTROL = 16;
 
     private static final int GET_FAMILY = 3;
@@ -26,11 +26,7 @@ final class GenericFamily {
                 .attribute(FAMILY_NAME, name);
     }
 
-    /**
-     * Asks; the kernel loads the module of that name if it can.
-     *
-     * @throws SystemCallException ENOENT when there is no such family
-     */
+    /** Returns the family ID. The kernel loads the corresponding module if it can. @throws SystemCallException with ENOENT if the family does not exist */
     static int number(NetlinkSocket socket, String name) throws SystemCallException {
         for (NetlinkReply reply : socket.ask(question(name))) {
             byte[] number =

@@ -9,10 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The kernel's table of services and their real servers. Each call waits for the kernel's answer,
- * which comes at once. For one thread; needs CAP_NET_ADMIN.
- */
+/** Client for the kernel's IPVS table of virtual services and real servers. Each call waits for the kernel's reply, which is immediate. Not thread-safe. Requires CAP_NET_ADMIN. */
 public final class Ipvs implements Closeable {
 
     private static final String NAME = "IPVS";
@@ -25,10 +22,7 @@ public final class Ipvs implements Closeable {
         this.codec = codec;
     }
 
-    /**
-     * Opens the way to IPVS; empty when the kernel has none, neither built in nor as a module that
-     * it could load.
-     */
+    /** Connects to IPVS. Returns empty if IPVS is neither built in nor loadable as a module. */
     public static Optional<Ipvs> open() throws SystemCallException {
         NetlinkSocket socket = NetlinkSocket.open(GenericFamily.NETLINK_GENERIC);
         try {
@@ -43,7 +37,7 @@ public final class Ipvs implements Closeable {
         }
     }
 
-    /** All services. */
+    /** Returns all services. */
     public List<IpvsService> services() throws SystemCallException {
         List<IpvsService> services = new ArrayList<>();
         for (NetlinkReply reply :
@@ -54,7 +48,7 @@ public final class Ipvs implements Closeable {
         return services;
     }
 
-    /** The real servers of a service. */
+    /** Returns the real servers of a service. */
     public List<IpvsDestination> destinations(IpvsService of) throws SystemCallException {
         List<IpvsDestination> destinations = new ArrayList<>();
         NetlinkMessage question = codec.service(IpvsCodec.GET_DESTINATION, IpvsCodec.DUMP, of);
@@ -66,37 +60,37 @@ public final class Ipvs implements Closeable {
         return destinations;
     }
 
-    /** Adds a service; EEXIST when it is there. */
+    /** Adds a service. Fails with EEXIST if it exists. */
     public void add(IpvsService service) throws SystemCallException {
         ask(codec.service(IpvsCodec.NEW_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
     }
 
-    /** Changes how a service balances; ESRCH when it is not there. */
+    /** Updates the settings of a service. Fails with ESRCH if it does not exist. */
     public void change(IpvsService service) throws SystemCallException {
         ask(codec.service(IpvsCodec.SET_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
     }
 
-    /** Removes a service with its real servers; ESRCH when it is not there. */
+    /** Removes a service and its real servers. Fails with ESRCH if it does not exist. */
     public void remove(IpvsService service) throws SystemCallException {
         ask(codec.service(IpvsCodec.DELETE_SERVICE, IpvsCodec.ACKNOWLEDGE, service));
     }
 
-    /** Adds a real server; EEXIST when it is there. */
+    /** Adds a real server. Fails with EEXIST if it exists. */
     public void add(IpvsService to, IpvsDestination destination) throws SystemCallException {
         ask(codec.destination(IpvsCodec.NEW_DESTINATION, to, destination));
     }
 
-    /** Changes a real server; ENOENT when it is not there. */
+    /** Updates a real server. Fails with ENOENT if it does not exist. */
     public void change(IpvsService of, IpvsDestination destination) throws SystemCallException {
         ask(codec.destination(IpvsCodec.SET_DESTINATION, of, destination));
     }
 
-    /** Removes a real server; its connections get no further. ENOENT when it is not there. */
+    /** Removes a real server, which stops forwarding for its connections. Fails with ENOENT if it does not exist. */
     public void remove(IpvsService from, IpvsDestination destination) throws SystemCallException {
         ask(codec.destination(IpvsCodec.DELETE_DESTINATION, from, destination));
     }
 
-    /** Removes all services, whoever made them. */
+    /** Removes all services, including those of other programs. */
     public void flush() throws SystemCallException {
         ask(codec.command(IpvsCodec.FLUSH, IpvsCodec.ACKNOWLEDGE));
     }

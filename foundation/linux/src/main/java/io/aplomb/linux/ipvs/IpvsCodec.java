@@ -9,10 +9,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Messages of IPVS's generic netlink family: those of keepalived, octet by octet. Numbers are in
- * the machine's order; addresses, ports and IPv4 masks in the network's.
- */
+/** Codec for messages of the IPVS generic netlink family, byte for byte as keepalived sends them. Numbers are in host byte order; addresses, ports and IPv4 masks are in network order. */
 final class IpvsCodec {
 
     static final int NEW_SERVICE = 1;
@@ -25,7 +22,7 @@ final class IpvsCodec {
     static final int GET_DESTINATION = 8;
     static final int FLUSH = 17;
 
-    /** Octets of {@code struct genlmsghdr}. */
+    /** Size of {@code struct genlmsghdr}. */
     static final int HEADER_BYTES = 4;
 
     private static final int VERSION = 1;
@@ -60,24 +57,22 @@ final class IpvsCodec {
     private static final int V4_BYTES = 4;
     private static final int V4_BITS = 32;
 
-    /** IP_VS_SVC_F_HASHED: the kernel's own note. */
+    /** IP_VS_SVC_F_HASHED: a flag internal to the kernel. */
     private static final int HASHED = 0x02;
 
     private final int family;
 
-    /**
-     * @param family the number the kernel gave to IPVS
-     */
+    /** Creates a codec. @param family the generic netlink family ID of IPVS */
     IpvsCodec(int family) {
         this.family = family;
     }
 
-    /** A command about everything. */
+    /** Encodes a command without attributes. */
     NetlinkMessage command(int command, int flags) {
         return new NetlinkMessage(family, flags, new byte[] {(byte) command, (byte) VERSION, 0, 0});
     }
 
-    /** A command about a service. */
+    /** Encodes a command for a service. */
     NetlinkMessage service(int command, int flags, IpvsService service) {
         NetlinkMessage message = command(command, flags);
         int at = message.begin(SERVICE | NetlinkMessage.NESTED);
@@ -85,7 +80,7 @@ final class IpvsCodec {
         return message.end(at);
     }
 
-    /** A command about a destination of a service. */
+    /** Encodes a command for a destination of a service. */
     NetlinkMessage destination(int command, IpvsService of, IpvsDestination destination) {
         NetlinkMessage message = service(command, ACKNOWLEDGE, of);
         int at = message.begin(DESTINATION | NetlinkMessage.NESTED);
@@ -119,12 +114,12 @@ final class IpvsCodec {
         message.attribute(SERVICE_MASK, mask(service));
     }
 
-    /** {@code struct ip_vs_flags}: the flags, and which of them count: all. */
+    /** Encodes {@code struct ip_vs_flags} with a mask that selects all flags. */
     private static byte[] flags(int flags) {
         return wrap(8).putInt(flags).putInt(-1).array();
     }
 
-    /** Of IPv4 the mask, of IPv6 the length of the prefix. */
+    /** Encodes the netmask for IPv4, or the prefix length for IPv6. */
     private static byte[] mask(IpvsService service) {
         if (service.key().v6()) {
             return NetlinkMessage.bytes(service.maskBits());
@@ -153,7 +148,7 @@ final class IpvsCodec {
         return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
     }
 
-    /** A service that the kernel tells of. */
+    /** Decodes a service from a kernel reply. */
     static Optional<IpvsService> readService(Attributes message) {
         return message.nested(SERVICE).map(IpvsCodec::service);
     }
@@ -184,15 +179,11 @@ final class IpvsCodec {
         if (v6) {
             return told.number(SERVICE_MASK).orElse(0);
         }
-        // The number of ones is the same in any order of the octets.
+        // The bit count does not depend on byte order.
         return told.number(SERVICE_MASK).map(Integer::bitCount).orElse(V4_BITS);
     }
 
-    /**
-     * A destination that the kernel tells of.
-     *
-     * @param v6 the service's family, which old kernels do not repeat
-     */
+    /** Decodes a destination from a kernel reply. @param v6 the service's family, used because old kernels omit the destination's */
     static Optional<IpvsDestination> readDestination(Attributes message, boolean v6) {
         return message.nested(DESTINATION).map(told -> destination(told, v6));
     }

@@ -2,13 +2,7 @@ package io.aplomb.linux.ipvs;
 
 import io.aplomb.base.net.IpAddress;
 
-/**
- * A real server in the kernel's table; address and port are its key within a service.
- *
- * @param weight 0 for no new connections
- * @param upperThreshold connections from which on it gets no more, 0 for no limit
- * @param lowerThreshold connections below which it gets some again, 0 for the kernel's choice
- */
+/** Real server in the IPVS table, identified within its service by address and port. @param weight 0 to receive no new connections @param upperThreshold connection count at which it stops receiving new ones, or 0 for no limit @param lowerThreshold connection count below which it receives new ones again, or 0 for the kernel's default */
 public record IpvsDestination(
         IpAddress address,
         int port,
@@ -17,7 +11,7 @@ public record IpvsDestination(
         long upperThreshold,
         long lowerThreshold) {
 
-    /** How packets reach it, {@code IP_VS_CONN_F_*}. */
+    /** Packet forwarding method ({@code IP_VS_CONN_F_*}). */
     public enum Forwarding {
         NAT(0),
         TUNNEL(2),

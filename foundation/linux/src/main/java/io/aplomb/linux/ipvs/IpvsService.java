@@ -2,39 +2,27 @@ package io.aplomb.linux.ipvs;
 
 import io.aplomb.base.net.IpAddress;
 
-/**
- * A service in the kernel's table.
- *
- * @param scheduler the kernel's name of it, {@code wlc}
- * @param flags {@code IP_VS_SVC_F_*}, of the constants here
- * @param timeoutS of persistence, seconds; 0 without
- * @param maskBits how much of a client's address counts for persistence; all without
- */
+/** Virtual service in the IPVS table. @param scheduler the kernel's scheduler name, such as {@code wlc} @param flags a combination of the {@code IP_VS_SVC_F_*} constants of this class @param timeoutS persistence timeout in seconds, or 0 for no persistence @param maskBits prefix length by which clients are grouped for persistence; the full address width by default */
 public record IpvsService(Key key, String scheduler, int flags, int timeoutS, int maskBits) {
 
-    /** A client stays with its server. */
+    /** Sends all connections of a client to the same real server. */
     public static final int PERSISTENT = 0x01;
 
-    /** Every datagram is balanced on its own. */
+    /** Schedules every datagram separately. */
     public static final int ONE_PACKET = 0x04;
 
-    /** The first option of a scheduler; {@code sh-fallback}. */
+    /** First scheduler-specific flag, such as {@code sh-fallback}. */
     public static final int SCHEDULER_1 = 0x08;
 
-    /** The second option of a scheduler; {@code sh-port}. */
+    /** Second scheduler-specific flag, such as {@code sh-port}. */
     public static final int SCHEDULER_2 = 0x10;
 
-    /** What a client must address: by this the kernel knows a service. */
+    /** Identity of a service, which determines the packets that it matches. */
     public sealed interface Key {
 
         boolean v6();
 
-        /**
-         * An address.
-         *
-         * @param protocol 6 TCP, 17 UDP, 132 SCTP
-         * @param port 0 for all, with persistence only
-         */
+        /** Match by protocol, address and port. @param protocol 6 for TCP, 17 for UDP, 132 for SCTP @param port 0 for all ports, which requires persistence */
         record Address(int protocol, IpAddress address, int port) implements Key {
             @Override
             public boolean v6() {
@@ -42,7 +30,7 @@ public record IpvsService(Key key, String scheduler, int flags, int timeoutS, in
             }
         }
 
-        /** A mark of the packet filter. */
+        /** Match by firewall mark. */
         record Mark(long mark, boolean v6) implements Key {}
     }
 }

@@ -1,7 +1,4 @@
-/**
- * The kernel's own balancer, IPVS, by generic netlink (ipvsadm(8), {@code <linux/ip_vs.h>}). Many
- * kernels are built without it; {@link io.aplomb.linux.ipvs.Ipvs#open} says so.
- */
+/** Generic netlink client for IPVS, the kernel's load balancer (ipvsadm(8), {@code <linux/ip_vs.h>}). Many kernels lack IPVS, in which case {@link io.aplomb.linux.ipvs.Ipvs#open} returns empty. */
 @NullMarked
 package io.aplomb.linux.ipvs;
 

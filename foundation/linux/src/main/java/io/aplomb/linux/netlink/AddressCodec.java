@@ -6,18 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses as messages of rtnetlink(7). Pure. */
+/** Stateless encoder for rtnetlink(7) address messages. */
 final class AddressCodec {
 
     private static final int CACHE_INFO_BYTES = 16;
 
     private AddressCodec() {}
 
-    /**
-     * Sets an address, or renews the one that is there.
-     *
-     * @param validS after so many seconds the kernel removes it by itself; 0 for never
-     */
+    /** Encodes a request to add an address or renew an existing one. @param validS seconds after which the kernel removes the address, or 0 for never */
     static NetlinkMessage set(InterfaceAddress address, AddressOptions options, long validS) {
         IpAddress ip = address.address().ip();
         @Nullable IpAddress peer = options.peer();
@@ -46,13 +42,13 @@ final class AddressCodec {
         return message;
     }
 
-    /** Removes an address. */
+    /** Encodes a request to remove an address. */
     static NetlinkMessage remove(InterfaceAddress address) {
         return new NetlinkMessage(Rtnetlink.RTM_DELADDR, Rtnetlink.NLM_F_ACK, header(address, 0))
                 .attribute(Rtnetlink.IFA_LOCAL, address.address().ip().toBytes());
     }
 
-    /** {@code struct ifaddrmsg}. */
+    /** Encodes {@code struct ifaddrmsg}. */
     private static byte[] header(InterfaceAddress address, int scope) {
         boolean v6 = address.address().ip().v6();
         return ByteBuffer.allocate(Rtnetlink.ADDRESS_BYTES)
@@ -65,7 +61,7 @@ final class AddressCodec {
                 .array();
     }
 
-    /** {@code struct ifa_cacheinfo}: preferred and valid lifetime in seconds. */
+    /** Encodes {@code struct ifa_cacheinfo} from the preferred and valid lifetimes in seconds. */
     private static byte[] cacheInfo(long preferred, long valid) {
         return ByteBuffer.allocate(CACHE_INFO_BYTES)
                 .order(ByteOrder.nativeOrder())

@@ -5,17 +5,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How an address is set (ip-address(8)).
- *
- * @param scope 0 the world, 253 the link, 254 the host; of IPv6 the kernel knows it by itself
- * @param label an alias of the interface, {@code eth0:1}; empty for none; of IPv4 only
- * @param broadcast null for none; of IPv4 only
- * @param peer the other end of a point-to-point link, to which the prefix length belongs then; null
- *     for none
- * @param preferredS seconds after which it is no longer chosen as source, 0 for never chosen,
- *     {@link #FOREVER}; of IPv6 only
- */
+/** Options for adding an interface address (ip-address(8)). @param scope 0 for global, 253 for link, 254 for host; the kernel derives it for IPv6 @param label interface alias such as {@code eth0:1}, or empty; IPv4 only @param broadcast the broadcast address, or null; IPv4 only @param peer the remote end of a point-to-point link, to which the prefix length then applies, or null @param preferredS seconds for which the address may be selected as a source address: 0 for never, or {@link #FOREVER}; IPv6 only */
 public record AddressOptions(
         int scope,
         String label,
@@ -24,10 +14,10 @@ public record AddressOptions(
         Set<Flag> flags,
         long preferredS) {
 
-    /** A lifetime without end, as the kernel writes it. */
+    /** The kernel's value for an infinite lifetime. */
     public static final long FOREVER = 0xFFFF_FFFFL;
 
-    /** For the world, with nothing else. */
+    /** Global scope and no other options. */
     public static final AddressOptions GLOBAL =
             new AddressOptions(0, "", null, null, Set.of(), FOREVER);
 
@@ -35,27 +25,27 @@ public record AddressOptions(
         flags = Set.copyOf(flags);
     }
 
-    /** The same with another preferred lifetime. */
+    /** Returns a copy with another preferred lifetime. */
     public AddressOptions withPreferred(long seconds) {
         return new AddressOptions(scope, label, broadcast, peer, flags, seconds);
     }
 
-    /** The same with these flags. */
+    /** Returns a copy with these flags. */
     public AddressOptions withFlags(Set<Flag> others) {
         return new AddressOptions(scope, label, broadcast, peer, others, preferredS);
     }
 
-    /** IFA_F_* of {@code <linux/if_addr.h>} that a user may set. */
+    /** The user-settable IFA_F_* flags of {@code <linux/if_addr.h>}. */
     public enum Flag {
         /** No duplicate address detection. */
         NODAD(0x02),
         /** The home address of Mobile IPv6. */
         HOME(0x10),
-        /** The kernel makes temporary addresses of it (RFC 8981); its prefix has 64 bits. */
+        /** The kernel derives temporary addresses from this one (RFC 8981). Requires a 64-bit prefix. */
         MANAGE_TEMPORARY(0x100),
-        /** No route to its network. */
+        /** The kernel adds no route for the address's prefix. */
         NO_PREFIX_ROUTE(0x200),
-        /** Joins the multicast group that it is. */
+        /** The kernel joins the multicast group with this address. */
         AUTO_JOIN(0x400);
 
         private final int bit;
@@ -65,7 +55,7 @@ public record AddressOptions(
         }
     }
 
-    /** IFA_FLAGS. Addresses of IPv6 here are in use elsewhere until now: none is tested. */
+    /** Returns the IFA_FLAGS value. Always disables duplicate address detection for IPv6, because another node used the address until now. */
     int bits(boolean v6) {
         Set<Flag> all = EnumSet.noneOf(Flag.class);
         all.addAll(flags);

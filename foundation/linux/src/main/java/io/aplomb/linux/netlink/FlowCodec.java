@@ -7,10 +7,7 @@ import io.aplomb.linux.netlink.NetlinkReply.Body;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * Tracked connections as messages of ctnetlink ({@code <linux/netfilter/nfnetlink_conntrack.h>}).
- * Ports are in network order. Pure.
- */
+/** Stateless codec for ctnetlink connection tracking messages ({@code <linux/netfilter/nfnetlink_conntrack.h>}). Ports are in network order. */
 final class FlowCodec {
 
     /** {@code struct nfgenmsg}. */
@@ -35,12 +32,12 @@ final class FlowCodec {
 
     private FlowCodec() {}
 
-    /** Asks for all of a family. */
+    /** Encodes a request for all entries of an address family. */
     static NetlinkMessage dump(boolean v6) {
         return new NetlinkMessage(GET, Rtnetlink.NLM_F_DUMP, header(v6));
     }
 
-    /** Deletes the one that the kernel told, not another that has its addresses by now. */
+    /** Encodes a request to delete a dumped entry. Includes its ID, so that a newer connection with the same addresses is not deleted. */
     static NetlinkMessage delete(boolean v6, Body told) {
         Attributes attributes = told.attributes(HEADER_BYTES);
         NetlinkMessage message =
@@ -57,7 +54,7 @@ final class FlowCodec {
         return new byte[] {(byte) family, 0, 0, 0};
     }
 
-    /** What the kernel told; empty for a protocol without ports. */
+    /** Decodes an entry. Returns empty for a protocol without ports. */
     static Optional<Flow> flow(Body told) {
         Attributes attributes = told.attributes(HEADER_BYTES);
         Optional<Attributes> original = attributes.nested(ORIGINAL);

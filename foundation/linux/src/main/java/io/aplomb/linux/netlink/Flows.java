@@ -4,10 +4,7 @@ import io.aplomb.linux.SystemCallException;
 import java.io.Closeable;
 import java.util.function.Predicate;
 
-/**
- * The kernel's table of tracked connections. Each call waits for the kernel. For one thread; needs
- * CAP_NET_ADMIN.
- */
+/** Client for the kernel's connection tracking table. Each call waits for the kernel's reply. Not thread-safe. Requires CAP_NET_ADMIN. */
 public final class Flows implements Closeable {
 
     private static final int NETLINK_NETFILTER = 12;
@@ -18,21 +15,12 @@ public final class Flows implements Closeable {
         this.socket = socket;
     }
 
-    /**
-     * Opens the way to the kernel.
-     *
-     * @throws SystemCallException EPROTONOSUPPORT where the kernel has no netfilter
-     */
+    /** Opens a ctnetlink socket. @throws SystemCallException with EPROTONOSUPPORT if the kernel lacks netfilter */
     public static Flows open() throws SystemCallException {
         return new Flows(NetlinkSocket.open(NETLINK_NETFILTER));
     }
 
-    /**
-     * Makes the kernel forget some: the next packet of one is that of a new connection.
-     *
-     * @return how many it forgot
-     * @throws SystemCallException EOPNOTSUPP or EINVAL where the kernel does not tell them
-     */
+    /** Deletes the matching entries, so that their next packets count as new connections. @return the number of entries deleted @throws SystemCallException with EOPNOTSUPP or EINVAL if the kernel cannot list entries */
     public int forget(boolean v6, Predicate<Flow> which) throws SystemCallException {
         int forgotten = 0;
         for (NetlinkReply reply : socket.ask(FlowCodec.dump(v6))) {

@@ -6,13 +6,7 @@ import io.aplomb.linux.netlink.NetlinkReply.Attributes;
 import io.aplomb.linux.netlink.NetlinkReply.Body;
 import java.util.Optional;
 
-/**
- * An address of an interface.
- *
- * @param linkIndex the interface's number
- * @param address with its prefix length
- * @param protocol who set it (IFA_PROTO, Linux 5.18): 0 unknown, 1 the kernel for loopback
- */
+/** Address assigned to a network interface. @param linkIndex the interface index @param address the address with its prefix length @param protocol the originator (IFA_PROTO, Linux 5.18): 0 if unknown, 1 for the kernel's loopback address */
 public record InterfaceAddress(int linkIndex, HostAddress address, int protocol) {
 
     private static final int PREFIX_OFFSET = 1;

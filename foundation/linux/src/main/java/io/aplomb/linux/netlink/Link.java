@@ -4,22 +4,14 @@ import io.aplomb.linux.netlink.NetlinkReply.Attributes;
 import io.aplomb.linux.netlink.NetlinkReply.Body;
 import java.util.HexFormat;
 
-/**
- * A network interface as the kernel describes it.
- *
- * @param index its number
- * @param mac its address in hexadecimal, {@code "02:00:00:00:00:01"}; empty when it has none
- * @param up whether the administrator has it up
- * @param running whether it has a carrier, too
- * @param mtu in octets
- */
+/** Network interface as reported by the kernel. @param index the interface index @param mac the hardware address, such as {@code "02:00:00:00:00:01"}, or empty if it has none @param up whether it is administratively up @param running whether it also has a carrier @param mtu in bytes */
 public record Link(int index, String name, String mac, boolean up, boolean running, int mtu) {
 
     private static final int INDEX_OFFSET = 4;
     private static final int FLAGS_OFFSET = 8;
     private static final HexFormat COLONS = HexFormat.ofDelimiter(":");
 
-    /** Its address as octets. */
+    /** Returns the hardware address as bytes. */
     public byte[] macBytes() {
         return COLONS.parseHex(mac);
     }

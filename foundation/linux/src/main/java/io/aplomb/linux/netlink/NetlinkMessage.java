@@ -5,14 +5,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Builds one netlink message (netlink(7), {@code struct nlmsghdr}): a fixed part, then attributes,
- * each padded to four octets. Numbers are in the machine's order. For the families of this module;
- * one thread.
- */
+/** Builder for one netlink message (netlink(7), {@code struct nlmsghdr}): a fixed part followed by attributes, each padded to four bytes. Numbers are in host byte order. Internal to this module. Not thread-safe. */
 public final class NetlinkMessage {
 
-    /** The bit of an attribute's type that says it is made of attributes. */
+    /** Flag in an attribute type that marks a nested attribute. */
     public static final int NESTED = 0x8000;
 
     static final int HEADER_BYTES = 16;
@@ -24,13 +20,7 @@ public final class NetlinkMessage {
 
     private ByteBuffer out = ByteBuffer.allocate(USUAL_BYTES).order(ByteOrder.nativeOrder());
 
-    /**
-     * Begins a message.
-     *
-     * @param type RTM_NEWADDR and its like
-     * @param flags NLM_F_* without NLM_F_REQUEST, which is set
-     * @param fixed the structure that comes before the attributes
-     */
+    /** Starts a message. @param type a message type such as RTM_NEWADDR @param flags NLM_F_* flags; NLM_F_REQUEST is always added @param fixed the struct that precedes the attributes */
     public NetlinkMessage(int type, int flags, byte[] fixed) {
         reserve(HEADER_BYTES + fixed.length);
         out.putInt(0).putShort((short) type).putShort((short) (flags | Rtnetlink.NLM_F_REQUEST));
@@ -38,7 +28,7 @@ public final class NetlinkMessage {
         pad();
     }
 
-    /** An attribute of these octets. */
+    /** Appends an attribute with a raw value. */
     public NetlinkMessage attribute(int type, byte[] value) {
         reserve(ATTRIBUTE_HEADER_BYTES + value.length);
         out.putShort((short) (ATTRIBUTE_HEADER_BYTES + value.length)).putShort((short) type);
@@ -47,18 +37,18 @@ public final class NetlinkMessage {
         return this;
     }
 
-    /** A number of 32 bits in the machine's order. */
+    /** Encodes a 32-bit number in host byte order. */
     public NetlinkMessage attribute(int type, int value) {
         return attribute(type, bytes(value));
     }
 
-    /** A text with the zero at its end. */
+    /** Appends a NUL-terminated string attribute. */
     public NetlinkMessage attribute(int type, String value) {
         byte[] text = value.getBytes(StandardCharsets.UTF_8);
         return attribute(type, Arrays.copyOf(text, text.length + 1));
     }
 
-    /** Begins an attribute made of attributes; the answer goes to {@link #end}. */
+    /** Starts a nested attribute and returns the offset to pass to {@link #end}. */
     public int begin(int type) {
         reserve(ATTRIBUTE_HEADER_BYTES);
         int at = out.position();
@@ -66,19 +56,19 @@ public final class NetlinkMessage {
         return at;
     }
 
-    /** Ends an attribute made of attributes. */
+    /** Ends a nested attribute. */
     public NetlinkMessage end(int begun) {
         out.putShort(begun, (short) (out.position() - begun));
         return this;
     }
 
-    /** The whole, with this sequence number. */
+    /** Returns the encoded message with this sequence number. */
     public byte[] encode(int sequence) {
         out.putInt(0, out.position()).putInt(SEQUENCE_OFFSET, sequence);
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    /** A number of 32 bits in the machine's order. */
+    /** Encodes a 32-bit number in host byte order. */
     public static byte[] bytes(int value) {
         return ByteBuffer.allocate(Integer.BYTES)
                 .order(ByteOrder.nativeOrder())
@@ -86,7 +76,7 @@ public final class NetlinkMessage {
                 .array();
     }
 
-    /** Makes room for so many octets and their padding. */
+    /** Grows the buffer to fit this many more bytes plus padding. */
     private void reserve(int octets) {
         if (out.remaining() < octets + ALIGNMENT) {
             int larger = Math.max(2 * out.capacity(), out.position() + octets + ALIGNMENT);

@@ -10,21 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * One message of the kernel: its type, sequence number and what follows the header.
- *
- * <p>For the families of this module.
- *
- * @param body must not be changed
- */
+/** Netlink message from the kernel, with its type, sequence number and payload. <p>Internal to this module. @param body the payload, which must not be modified */
 public record NetlinkReply(int type, int sequence, Body body) {
 
     private static final int ALIGNMENT = 4;
 
-    /** Bits of an attribute's type that are flags: nested, network order (netlink(7)). */
+    /** Removes the nested and network-order flags from an attribute type (netlink(7)). */
     private static final int TYPE_MASK = 0x3fff;
 
-    /** Cuts a datagram into its messages; what is cut short at the end is left out. */
+    /** Splits a datagram into messages, dropping a truncated last message. */
     public static List<NetlinkReply> parse(byte[] datagram) {
         ByteBuffer in = ByteBuffer.wrap(datagram).order(ByteOrder.nativeOrder());
         List<NetlinkReply> messages = new ArrayList<>();
@@ -50,37 +44,37 @@ public record NetlinkReply(int type, int sequence, Body body) {
         return (length + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     }
 
-    /** The octets after the header, read in the machine's order. */
+    /** Payload after the netlink header, read in host byte order. */
     public static final class Body {
 
         private final ByteBuffer octets;
 
-        /** Wraps octets that nobody changes. */
+        /** Wraps the array without copying. The caller must not modify it afterwards. */
         public Body(byte[] octets) {
             this.octets = ByteBuffer.wrap(octets).order(ByteOrder.nativeOrder());
         }
 
-        /** How many octets there are. */
+        /** Returns the length in bytes. */
         public int length() {
             return octets.limit();
         }
 
-        /** 8 bits without sign. */
+        /** Returns the unsigned byte at the offset. */
         public int byteAt(int offset) {
             return Byte.toUnsignedInt(octets.get(offset));
         }
 
-        /** 16 bits without sign. */
+        /** Returns the unsigned 16-bit value at the offset. */
         public int shortAt(int offset) {
             return Short.toUnsignedInt(octets.getShort(offset));
         }
 
-        /** 32 bits. */
+        /** Returns the 32-bit value at the offset. */
         public int intAt(int offset) {
             return octets.getInt(offset);
         }
 
-        /** The attributes after a fixed part of so many octets. */
+        /** Parses the attributes that follow a fixed part of the given size. */
         public Attributes attributes(int fixedBytes) {
             Map<Integer, byte[]> found = new TreeMap<>();
             int at = fixedBytes;
@@ -98,7 +92,7 @@ public record NetlinkReply(int type, int sequence, Body body) {
             return new Attributes(found);
         }
 
-        /** Attributes that repeat one type, in their order. */
+        /** Returns the values of a list of same-typed attributes, in order. */
         public List<byte[]> repeated(int fixedBytes) {
             List<byte[]> found = new ArrayList<>();
             int at = fixedBytes;
@@ -117,7 +111,7 @@ public record NetlinkReply(int type, int sequence, Body body) {
         }
     }
 
-    /** Attributes by their type. */
+    /** Attribute values indexed by type. */
     public static final class Attributes {
 
         private final Map<Integer, byte[]> byType;
@@ -126,17 +120,17 @@ public record NetlinkReply(int type, int sequence, Body body) {
             this.byType = byType;
         }
 
-        /** How many there are, of different types. */
+        /** Returns the number of distinct attribute types. */
         public int count() {
             return byType.size();
         }
 
-        /** An attribute as it is. */
+        /** Returns the raw value of an attribute. */
         public Optional<byte[]> bytes(int type) {
             return Optional.ofNullable(byType.get(type));
         }
 
-        /** An attribute that is a text with a zero at its end. */
+        /** Returns the value of a NUL-terminated string attribute. */
         public Optional<String> text(int type) {
             return bytes(type)
                     .map(
@@ -148,14 +142,14 @@ public record NetlinkReply(int type, int sequence, Body body) {
                                             StandardCharsets.UTF_8));
         }
 
-        /** An attribute of 32 bits in the machine's order. */
+        /** Returns the value of a 32-bit attribute in host byte order. */
         public Optional<Integer> number(int type) {
             return bytes(type)
                     .filter(value -> value.length >= Integer.BYTES)
                     .map(value -> ByteBuffer.wrap(value).order(ByteOrder.nativeOrder()).getInt());
         }
 
-        /** The attributes that an attribute is made of. */
+        /** Returns the content of a nested attribute. */
         public Optional<Attributes> nested(int type) {
             return bytes(type).map(value -> new Body(value).attributes(0));
         }

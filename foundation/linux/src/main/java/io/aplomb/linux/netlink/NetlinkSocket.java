@@ -11,13 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Questions to a netlink family of the kernel and their answers (netlink(7)). Each question waits
- * for the answer, which comes at once. For one thread, and for the families of this module.
- */
+/** Request-reply socket for one netlink family (netlink(7)). Each request waits for the kernel's reply, which is immediate. Internal to this module. Not thread-safe. */
 public final class NetlinkSocket implements Closeable {
 
-    /** Far above what the kernel needs. */
+    /** Reply timeout, far longer than the kernel needs. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final RawSocket socket;
@@ -29,11 +26,7 @@ public final class NetlinkSocket implements Closeable {
         this.poller = poller;
     }
 
-    /**
-     * Opens the way to a family.
-     *
-     * @param protocol NETLINK_ROUTE and its like
-     */
+    /** Opens a socket for a netlink family. @param protocol a family such as NETLINK_ROUTE */
     public static NetlinkSocket open(int protocol) throws SystemCallException {
         RawSocket socket = RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_RAW, protocol);
         try {
@@ -45,12 +38,7 @@ public final class NetlinkSocket implements Closeable {
         }
     }
 
-    /**
-     * Sends, and takes the answers up to the last.
-     *
-     * @param message that asks for a dump or an acknowledgement
-     * @throws SystemCallException with the errno the kernel answers
-     */
+    /** Sends a request and returns all its replies. @param message a message that requests a dump or an acknowledgement @throws SystemCallException with the errno from the kernel's reply */
     public List<NetlinkReply> ask(NetlinkMessage message) throws SystemCallException {
         sequence++;
         socket.send(message.encode(sequence), SocketAddresses.netlink(0));

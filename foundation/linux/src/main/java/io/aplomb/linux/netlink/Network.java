@@ -8,10 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Asks the kernel for links and addresses, and changes them (rtnetlink(7)). Each call waits for the
- * kernel's answer, which comes at once. For one thread; changes need CAP_NET_ADMIN.
- */
+/** Client for listing and changing links and addresses (rtnetlink(7)). Each call waits for the kernel's reply, which is immediate. Not thread-safe. Changes require CAP_NET_ADMIN. */
 public final class Network implements Closeable {
 
     private final NetlinkSocket socket;
@@ -20,12 +17,12 @@ public final class Network implements Closeable {
         this.socket = socket;
     }
 
-    /** Opens the way to the kernel. */
+    /** Opens an rtnetlink socket. */
     public static Network open() throws SystemCallException {
         return new Network(NetlinkSocket.open(Rtnetlink.NETLINK_ROUTE));
     }
 
-    /** All interfaces. */
+    /** Returns all interfaces. */
     public List<Link> links() throws SystemCallException {
         List<Link> links = new ArrayList<>();
         NetlinkMessage question =
@@ -41,12 +38,12 @@ public final class Network implements Closeable {
         return links;
     }
 
-    /** The interface of that name, if there is one. */
+    /** Returns the named interface, if it exists. */
     public Optional<Link> link(String name) throws SystemCallException {
         return links().stream().filter(link -> link.name().equals(name)).findFirst();
     }
 
-    /** All addresses of all interfaces. */
+    /** Returns the addresses of all interfaces. */
     public List<InterfaceAddress> addresses() throws SystemCallException {
         List<InterfaceAddress> addresses = new ArrayList<>();
         NetlinkMessage question =
@@ -62,18 +59,13 @@ public final class Network implements Closeable {
         return addresses;
     }
 
-    /**
-     * Sets an address, or renews the one that is there.
-     *
-     * @param lifetimeS after so many seconds the kernel removes it by itself; 0 for never
-     * @throws SystemCallException ENODEV, EPERM, EADDRNOTAVAIL among others
-     */
+    /** Adds an address or renews an existing one. @param lifetimeS seconds after which the kernel removes the address, or 0 for never @throws SystemCallException with ENODEV, EPERM or EADDRNOTAVAIL, among others */
     public void setAddress(InterfaceAddress address, AddressOptions options, long lifetimeS)
             throws SystemCallException {
         List<NetlinkReply> _ = ask(AddressCodec.set(address, options, lifetimeS));
     }
 
-    /** Removes an address; one that is gone already is well. */
+    /** Removes an address. Succeeds if it is already absent. */
     public void removeAddress(InterfaceAddress address) throws SystemCallException {
         try {
             List<NetlinkReply> _ = ask(AddressCodec.remove(address));
@@ -85,9 +77,7 @@ public final class Network implements Closeable {
         }
     }
 
-    /**
-     * Makes an interface with a MAC address of its own on top of another (macvlan), and sets it up.
-     */
+    /** Creates a macvlan interface with its own MAC address on a base interface, and brings it up. */
     public void addMacvlan(String name, int baseIndex, byte[] mac) throws SystemCallException {
         NetlinkMessage message =
                 new NetlinkMessage(

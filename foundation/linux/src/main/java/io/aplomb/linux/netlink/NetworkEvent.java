@@ -1,23 +1,23 @@
 package io.aplomb.linux.netlink;
 
-/** A change that the kernel reports. */
+/** Network change reported by the kernel. */
 public sealed interface NetworkEvent {
 
-    /** An interface is new or changed. */
+    /** An interface was added or changed. */
     record LinkChanged(Link link) implements NetworkEvent {}
 
-    /** An interface is gone. */
+    /** An interface was removed. */
     record LinkGone(Link link) implements NetworkEvent {}
 
-    /** An address is new or changed. */
+    /** An address was added or changed. */
     record AddressSet(InterfaceAddress address) implements NetworkEvent {}
 
-    /** An address is gone. */
+    /** An address was removed. */
     record AddressGone(InterfaceAddress address) implements NetworkEvent {}
 
-    /** A route of this program's protocol is gone, by whosever hand. */
+    /** A route with this program's protocol number was removed, by this or another process. */
     record RouteGone(RouteKey route) implements NetworkEvent {}
 
-    /** Reports were lost: whoever keeps a picture has to look again. */
+    /** Events were lost, so cached state must be reloaded. */
     record Lost() implements NetworkEvent {}
 }

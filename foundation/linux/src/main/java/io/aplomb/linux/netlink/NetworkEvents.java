@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The kernel's reports on links, addresses and the routes of one protocol. For one thread. */
+/** Subscription to kernel events for links, addresses and the routes of one protocol. Not thread-safe. */
 public final class NetworkEvents implements Closeable {
 
     private final RawSocket socket;
@@ -20,11 +20,7 @@ public final class NetworkEvents implements Closeable {
         this.socket = socket;
     }
 
-    /**
-     * Starts listening; needs no capability.
-     *
-     * @param routeProtocol whose lost routes are reported; those of others never wake anybody
-     */
+    /** Subscribes to events. Requires no capability. @param routeProtocol the protocol whose route deletions are reported; the kernel filters out all other route events */
     public static NetworkEvents open(int routeProtocol) throws SystemCallException {
         int groups =
                 Rtnetlink.RTMGRP_LINK
@@ -45,7 +41,7 @@ public final class NetworkEvents implements Closeable {
         return new NetworkEvents(socket);
     }
 
-    /** A router of the Internet has a million routes of others. */
+    /** Filters route events in the kernel, because an Internet router may have a million unrelated routes. */
     private static BpfProgram routesOf(int protocol) {
         return BpfProgram.butKinds(
                 NetlinkMessage.TYPE_OFFSET,
@@ -61,12 +57,12 @@ public final class NetworkEvents implements Closeable {
         return Short.toUnsignedInt(little ? Short.reverseBytes(same) : same);
     }
 
-    /** The descriptor, for waiting. */
+    /** Returns the descriptor to poll. */
     public int fd() {
         return socket.fd();
     }
 
-    /** Those that came since the last call; waits for none. */
+    /** Returns the events received since the last call, without blocking. */
     public List<NetworkEvent> take() throws SystemCallException {
         List<NetworkEvent> events = new ArrayList<>();
         try {

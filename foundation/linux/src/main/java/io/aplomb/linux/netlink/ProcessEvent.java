@@ -1,14 +1,14 @@
 package io.aplomb.linux.netlink;
 
-/** A change of the running processes that the kernel reports; threads are left out. */
+/** Process change reported by the kernel. Threads are not reported. */
 public sealed interface ProcessEvent {
 
-    /** A process is new, or has become another program, or has another name. */
+    /** A process was created, executed another program or changed its name. */
     record Changed(int pid) implements ProcessEvent {}
 
-    /** A process has ended. */
+    /** A process exited. */
     record Ended(int pid) implements ProcessEvent {}
 
-    /** Reports were lost: whoever keeps a picture has to look again. */
+    /** Events were lost, so cached state must be reloaded. */
     record Lost() implements ProcessEvent {}
 }

@@ -15,14 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The kernel's reports on processes that begin, become another program or end: the process
- * connector ({@code <linux/cn_proc.h>}, Documentation/driver-api/connector.rst). It exists in the
- * initial network, process and user namespaces only. For one thread.
- *
- * <p>A report is a netlink message with a {@code struct cn_msg} and a {@code struct proc_event};
- * those of threads are dropped in the kernel.
- */
+/** Subscription to fork, exec and exit events from the kernel's process connector ({@code <linux/cn_proc.h>}, Documentation/driver-api/connector.rst). The connector exists only in the initial network, PID and user namespaces. Not thread-safe. <p>An event is a netlink message with a {@code struct cn_msg} and a {@code struct proc_event}. A socket filter drops thread events in the kernel. */
 public final class ProcessEvents implements Closeable {
 
     private static final int NETLINK_CONNECTOR = 11;
@@ -34,7 +27,7 @@ public final class ProcessEvents implements Closeable {
     private static final int CONNECTOR_BYTES = 20;
     private static final int EVENT_OFFSET = CONNECTOR_BYTES;
 
-    /** {@code what}, {@code cpu}, {@code timestamp_ns}; then what the kind of event has. */
+    /** Offset of the event-specific data, after {@code what}, {@code cpu} and {@code timestamp_ns}. */
     private static final int DATA_OFFSET = EVENT_OFFSET + 16;
 
     private static final int EVENT_BYTES = DATA_OFFSET + 8;
@@ -50,10 +43,10 @@ public final class ProcessEvents implements Closeable {
     private static final int SO_RCVBUF = 8;
     private static final int SO_RCVBUFFORCE = 33;
 
-    /** Room for some thousand reports, for when this thread does not run for a while. */
+    /** Holds a few thousand events while the reading thread is not scheduled. */
     private static final int BUFFER_BYTES = 1 << 20;
 
-    /** The kernel answers before the request returns; more is only for a busy machine. */
+    /** The kernel normally replies before the request returns; the margin is for a busy machine. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final RawSocket socket;
@@ -62,12 +55,7 @@ public final class ProcessEvents implements Closeable {
         this.socket = socket;
     }
 
-    /**
-     * Starts listening.
-     *
-     * @throws SystemCallException EPERM without CAP_NET_ADMIN; ECONNREFUSED, EPROTONOSUPPORT or
-     *     EAGAIN outside the initial namespaces or on a kernel without connector
-     */
+    /** Subscribes to events. @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing; with ECONNREFUSED, EPROTONOSUPPORT or EAGAIN outside the initial namespaces or if the kernel lacks the connector */
     public static ProcessEvents open() throws SystemCallException {
         RawSocket socket =
                 RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_DGRAM, NETLINK_CONNECTOR);
@@ -92,7 +80,7 @@ public final class ProcessEvents implements Closeable {
         }
     }
 
-    /** A thread has a number of its own and that of its process; a process has one. */
+    /** Returns a filter for events whose thread ID equals the process ID, which excludes secondary threads. */
     private static BpfProgram processesOnly() {
         int header = NetlinkMessage.HEADER_BYTES;
         return BpfProgram.equalPairs(
@@ -117,7 +105,7 @@ public final class ProcessEvents implements Closeable {
         return new NetlinkMessage(Rtnetlink.NLMSG_DONE, 0, body.array()).encode(0);
     }
 
-    /** Outside the initial process namespace the kernel does not answer at all. */
+    /** Waits for the acknowledgement, which the kernel never sends outside the initial PID namespace. */
     private static void awaitAnswer(RawSocket socket) throws SystemCallException {
         long deadlineNs = System.nanoTime() + PATIENCE_NS;
         try (Poller poller = Poller.open()) {
@@ -142,12 +130,12 @@ public final class ProcessEvents implements Closeable {
         throw new SystemCallException("process connector", SystemCallException.EAGAIN);
     }
 
-    /** The descriptor, for waiting. */
+    /** Returns the descriptor to poll. */
     public int fd() {
         return socket.fd();
     }
 
-    /** Those that came since the last call; waits for none. */
+    /** Returns the events received since the last call, without blocking. */
     public List<ProcessEvent> take() throws SystemCallException {
         List<ProcessEvent> events = new ArrayList<>();
         try {
@@ -182,13 +170,13 @@ public final class ProcessEvents implements Closeable {
         };
     }
 
-    /** Before Linux 6.6 the kernel counts listeners, and reports on until each has said so. */
+    /** Unsubscribes and closes. Before Linux 6.6 the kernel counts listeners and generates events until each has unsubscribed. */
     @Override
     public void close() {
         try {
             socket.send(request(PROC_CN_MCAST_IGNORE), SocketAddresses.netlink(0));
         } catch (SystemCallException refused) {
-            // The kernel will report to nobody: no harm but a little work.
+            // Harmless: the kernel only keeps generating events that no process reads.
             return;
         } finally {
             socket.close();

@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/** Routes as messages of rtnetlink(7): {@code struct rtmsg} and its attributes. Pure. */
+/** Stateless codec for rtnetlink(7) route messages: {@code struct rtmsg} and its attributes. */
 final class RouteCodec {
 
-    /** In {@code struct rtmsg}. */
+    /** Offset in {@code struct rtmsg}. */
     static final int PROTOCOL_OFFSET = 5;
 
     private static final int PREFIX_OFFSET = 1;
@@ -23,7 +23,7 @@ final class RouteCodec {
 
     private RouteCodec() {}
 
-    /** A message that sets or removes a route. */
+    /** Encodes a request to add or remove a route. */
     static NetlinkMessage message(int type, int flags, Route route) {
         NetlinkMessage message = new NetlinkMessage(type, flags, header(route));
         RouteKey key = route.key();
@@ -83,7 +83,7 @@ final class RouteCodec {
         }
     }
 
-    /** {@code struct rtnexthop}, each with the attribute of its gateway. */
+    /** Encodes one {@code struct rtnexthop} per hop, each followed by its gateway attribute. */
     private static byte[] hops(Route route) {
         int most = Rtnetlink.NEXT_HOP_BYTES + NetlinkMessage.ATTRIBUTE_HEADER_BYTES + 16;
         ByteBuffer out =
@@ -106,7 +106,7 @@ final class RouteCodec {
         return octets;
     }
 
-    /** What a message of the kernel is about; empty for what is no route of IPv4 or IPv6. */
+    /** Decodes the key from a kernel message. Returns empty unless it is an IPv4 or IPv6 route. */
     static Optional<RouteKey> key(Body body) {
         if (body.length() < Rtnetlink.ROUTE_BYTES) {
             return Optional.empty();

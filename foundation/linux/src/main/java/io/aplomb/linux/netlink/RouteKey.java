@@ -3,16 +3,7 @@ package io.aplomb.linux.netlink;
 import io.aplomb.base.net.IpNetwork;
 import java.util.Map;
 
-/**
- * What tells routes apart.
- *
- * @param kind {@code rtm_type}: 1 unicast, 6 blackhole, 7 unreachable, 8 prohibit, 9 throw
- * @param destination all zero with no bits for the default route
- * @param table 254 is {@code main}
- * @param tos type of service, 0 for any
- * @param metric 0 for none with IPv4; with IPv6 the kernel's choice, and when removing any
- * @param protocol who set it ({@code rtm_protocol})
- */
+/** Identity of a route. @param kind {@code rtm_type}: 1 unicast, 6 blackhole, 7 unreachable, 8 prohibit, 9 throw @param destination the zero address with prefix length 0 for the default route @param table 254 is {@code main} @param tos type of service, or 0 for any @param metric 0 means none for IPv4; for IPv6 it means the kernel's default, and any metric when removing @param protocol the originator ({@code rtm_protocol}) */
 public record RouteKey(
         int kind, IpNetwork destination, long table, int tos, long metric, int protocol) {
 
@@ -20,7 +11,7 @@ public record RouteKey(
     private static final Map<Integer, String> KINDS =
             Map.of(UNICAST, "unicast", 6, "blackhole", 7, "unreachable", 8, "prohibit", 9, "throw");
 
-    /** Whether that one, as the kernel tells it, is this one, as it was set. */
+    /** Returns whether a key reported by the kernel denotes the route that was added with this key. */
     public boolean isToldAs(RouteKey told) {
         boolean sameMetric = metric == told.metric || (metric == 0 && destination.address().v6());
         return sameMetric
@@ -31,7 +22,7 @@ public record RouteKey(
                 && protocol == told.protocol;
     }
 
-    /** As {@code ip route del} takes it. */
+    /** Returns the syntax that {@code ip route del} accepts. */
     @Override
     public String toString() {
         return KINDS.getOrDefault(kind, Integer.toString(kind))

@@ -6,10 +6,7 @@ import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Asks the kernel for routes, and changes them (rtnetlink(7)). Each call waits for the kernel's
- * answer, which comes at once. For one thread; changes need CAP_NET_ADMIN.
- */
+/** Client for listing and changing routes (rtnetlink(7)). Each call waits for the kernel's reply, which is immediate. Not thread-safe. Changes require CAP_NET_ADMIN. */
 public final class Routes implements Closeable {
 
     private static final int SCOPE_ANY = 255;
@@ -20,18 +17,12 @@ public final class Routes implements Closeable {
         this.socket = socket;
     }
 
-    /** Opens the way to the kernel. */
+    /** Opens an rtnetlink socket. */
     public static Routes open() throws SystemCallException {
         return new Routes(NetlinkSocket.open(Rtnetlink.NETLINK_ROUTE));
     }
 
-    /**
-     * Sets a route, in front of what others have set for the same destination.
-     *
-     * @param append behind them
-     * @return false when this very route was there
-     * @throws SystemCallException ENETUNREACH, ENETDOWN, ENODEV, EINVAL among others
-     */
+    /** Adds a route ahead of existing routes to the same destination. @param append whether to add it after them instead @return false if an identical route exists @throws SystemCallException with ENETUNREACH, ENETDOWN, ENODEV or EINVAL, among others */
     public boolean add(Route route, boolean append) throws SystemCallException {
         int flags =
                 Rtnetlink.NLM_F_ACK
@@ -49,7 +40,7 @@ public final class Routes implements Closeable {
         }
     }
 
-    /** Removes a route; one that is gone already is well. */
+    /** Removes a route. Succeeds if it is already absent. */
     public void remove(Route route) throws SystemCallException {
         try {
             List<NetlinkReply> _ =
@@ -63,12 +54,12 @@ public final class Routes implements Closeable {
         }
     }
 
-    /** Removes the first route of that key, whatever its hops. */
+    /** Removes the first route with this key, regardless of its next hops. */
     public void remove(RouteKey key) throws SystemCallException {
         remove(new Route(key, SCOPE_ANY, null, 0, List.of()));
     }
 
-    /** The routes of all tables that a protocol has set. */
+    /** Returns the routes of a protocol from all tables. */
     public List<RouteKey> of(int protocol) throws SystemCallException {
         List<RouteKey> keys = new ArrayList<>();
         for (int family : new int[] {SocketAddresses.AF_INET, SocketAddresses.AF_INET6}) {

@@ -1,6 +1,6 @@
 package io.aplomb.linux.netlink;
 
-/** Numbers of the kernel's {@code <linux/netlink.h>}, {@code rtnetlink.h}, {@code if_link.h}. */
+/** Constants from {@code <linux/netlink.h>}, {@code rtnetlink.h} and {@code if_link.h}. */
 final class Rtnetlink {
 
     static final int NETLINK_ROUTE = 0;
@@ -66,15 +66,15 @@ final class Rtnetlink {
     static final int RTAX_MTU = 2;
     static final int RTNH_F_ONLINK = 4;
 
-    /** In the one octet of the header: the table is in RTA_TABLE. */
+    /** Value of the header's one-byte table field if the table ID is in RTA_TABLE. */
     static final int RT_TABLE_COMPAT = 252;
 
-    /** {@code struct ifaddrmsg} and {@code struct ifinfomsg}. */
+    /** Sizes of {@code struct ifaddrmsg} and {@code struct ifinfomsg}. */
     static final int ADDRESS_BYTES = 8;
 
     static final int LINK_BYTES = 16;
 
-    /** {@code struct rtmsg} and {@code struct rtnexthop}. */
+    /** Sizes of {@code struct rtmsg} and {@code struct rtnexthop}. */
     static final int ROUTE_BYTES = 12;
 
     static final int NEXT_HOP_BYTES = 8;

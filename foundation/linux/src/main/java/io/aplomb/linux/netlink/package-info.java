@@ -1,4 +1,4 @@
-/** Links, addresses and their changes, by rtnetlink(7). */
+/** Netlink clients for links, addresses and routes (rtnetlink(7)), connection tracking and process events. */
 @NullMarked
 package io.aplomb.linux.netlink;
 

@@ -11,11 +11,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes that the kernel makes all together or not at all, in the order given: a packet sees
- * either everything as it was or everything as it will be. Octets are those that nft(8) sends. For
- * one thread.
- */
+/** Ordered list of nftables changes that the kernel applies atomically: a packet sees either the old or the new ruleset. The encoding is the same as that of nft(8). Not thread-safe. */
 public final class Batch {
 
     private static final int BATCH_BEGIN = 16;
@@ -45,17 +41,17 @@ public final class Batch {
     /** NFT_SET_ELEM_INTERVAL_END. */
     private static final int RANGE_END = 1;
 
-    /** Elements a message: an attribute is at most 65535 octets, an element takes 80 or so. */
+    /** Maximum elements per message. An attribute holds at most 65535 bytes, and an element takes about 80. */
     private static final int ELEMENTS_A_MESSAGE = 400;
 
     private final List<Change> changes = new ArrayList<>();
     private final Map<String, Integer> setIds = new HashMap<>();
     private int nextSetId;
 
-    /** One message: by its sequence number, its octets. */
+    /** One message: a description, and an encoder that takes the sequence number. */
     private record Change(String text, IntFunction<byte[]> encoder) {}
 
-    /** A table, unless it is there. */
+    /** Adds a table unless it exists. */
     public Batch addTable(Family family, String table) {
         return add(
                 "table " + table,
@@ -64,10 +60,7 @@ public final class Batch {
                         .attribute(2, ExpressionCodec.number(0)));
     }
 
-    /**
-     * A table that belongs to the {@link NfTables} that makes it: the kernel removes it when that
-     * is closed, or its process dies (Linux 5.12; before, the batch is refused with EOPNOTSUPP).
-     */
+    /** Adds a table owned by the {@link NfTables} that applies the batch. The kernel removes the table when that socket is closed or its process dies. Before Linux 5.12 the batch fails with EOPNOTSUPP. */
     public Batch addOwnedTable(Family family, String table) {
         return add(
                 "table " + table,
@@ -76,29 +69,22 @@ public final class Batch {
                         .attribute(2, ExpressionCodec.number(TABLE_OWNER)));
     }
 
-    /**
-     * Removes a table with all that is in it. The kernel refuses the batch with ENOENT when there
-     * is none; {@link #removeTable} does not mind.
-     */
+    /** Deletes a table and its content. Unlike with {@link #removeTable}, the batch fails with ENOENT if the table does not exist. */
     public Batch deleteTable(Family family, String table) {
         return add("delete table " + table, message(DELETE_TABLE, 0, family).attribute(1, table));
     }
 
-    /** Leaves that table empty, whether it was there or not. */
+    /** Creates the table or empties the existing one. */
     public Batch clearTable(Family family, String table) {
         return addTable(family, table).deleteTable(family, table).addTable(family, table);
     }
 
-    /** Removes that table if it is there. */
+    /** Removes the table if it exists. */
     public Batch removeTable(Family family, String table) {
         return addTable(family, table).deleteTable(family, table);
     }
 
-    /**
-     * A chain.
-     *
-     * @param hook where it sees packets; null for one that others jump to
-     */
+    /** Adds a chain. @param hook the hook of a base chain, or null for a chain that is only a jump target */
     public Batch addChain(Family family, String table, String chain, @Nullable Hook hook) {
         NetlinkMessage message =
                 message(NEW_CHAIN, CREATE, family).attribute(1, table).attribute(3, chain);
@@ -115,7 +101,7 @@ public final class Batch {
         return add("chain " + chain, message);
     }
 
-    /** Removes a chain that nothing jumps to. */
+    /** Deletes a chain, which must no longer be a jump target. */
     public Batch deleteChain(Family family, String table, String chain) {
         return add(
                 "delete chain " + chain,
@@ -129,7 +115,7 @@ public final class Batch {
                 message(DELETE_RULE, 0, family).attribute(1, table).attribute(2, chain));
     }
 
-    /** A rule at the end of a chain. Sets it names must be there or earlier in this batch. */
+    /** Appends a rule to a chain. Sets that it references must exist or come earlier in this batch. */
     public Batch addRule(Family family, String table, String chain, List<Expression> expressions) {
         List<Expression> steps = List.copyOf(expressions);
         NetlinkMessage message =
@@ -144,7 +130,7 @@ public final class Batch {
         return add("rule in chain " + chain, message.end(list));
     }
 
-    /** A set or map, unless it is there. */
+    /** Adds a set or map unless it exists. */
     public Batch addSet(Family family, String table, SetSpec set) {
         nextSetId++;
         setIds.put(set.name(), nextSetId);
@@ -177,14 +163,14 @@ public final class Batch {
         return flags;
     }
 
-    /** Removes a set that no rule names any more. */
+    /** Deletes a set, which no rule may still reference. */
     public Batch deleteSet(Family family, String table, String set) {
         return add(
                 "delete set " + set,
                 message(DELETE_SET, 0, family).attribute(1, table).attribute(2, set));
     }
 
-    /** Puts elements into a set; more than one message carries, if need be. */
+    /** Adds elements to a set, using several messages if necessary. */
     public Batch addElements(Family family, String table, String set, List<SetElement> elements) {
         for (int from = 0; from < elements.size(); from += ELEMENTS_A_MESSAGE) {
             int to = Math.min(elements.size(), from + ELEMENTS_A_MESSAGE);
@@ -230,7 +216,7 @@ public final class Batch {
         return new NetlinkMessage(SUBSYSTEM | type, flags, header(family.number(), 0));
     }
 
-    /** {@code struct nfgenmsg}: family, version, and a number in the network's order. */
+    /** Encodes {@code struct nfgenmsg}: family, version and a resource ID in network order. */
     static byte[] header(int family, int resource) {
         return ByteBuffer.allocate(4)
                 .put((byte) family)
@@ -239,7 +225,7 @@ public final class Batch {
                 .array();
     }
 
-    /** The whole as one datagram; its first message has this sequence number. */
+    /** Encodes the batch as one datagram, numbering its messages from {@code firstSequence}. */
     byte[] encode(int firstSequence) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         int sequence = firstSequence;
@@ -262,7 +248,7 @@ public final class Batch {
         return changes.size();
     }
 
-    /** What the message with that sequence number asked for. */
+    /** Returns the description of the change to which a reply refers. */
     String describe(NetlinkReply reply, int firstSequence) {
         int index = reply.sequence() - firstSequence - 1;
         return index >= 0 && index < changes.size() ? changes.get(index).text() : "batch";

@@ -3,26 +3,23 @@ package io.aplomb.linux.nftables;
 import io.aplomb.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A step of a rule. Steps run in order; a comparison or lookup that fails ends the rule, and the
- * next rule follows. {@code nft --debug=netlink} shows the steps of any rule that nft(8) can write.
- */
+/** One step of an nftables rule. Expressions run in order; a failed comparison or lookup ends the rule, and evaluation continues with the next rule. {@code nft --debug=netlink} prints the expressions of any rule. */
 public sealed interface Expression {
 
-    /** Octets of the packet. */
+    /** Loads bytes from the packet. */
     record Payload(Base base, int offset, int bytes, Register to) implements Expression {}
 
-    /** From where an offset counts. */
+    /** Header to which an offset is relative. */
     enum Base {
         LINK,
         NETWORK,
         TRANSPORT
     }
 
-    /** A fact about the packet, in the machine's order. */
+    /** Loads packet metadata in host byte order. */
     record Meta(MetaKey key, Register to) implements Expression {}
 
-    /** Facts, {@code enum nft_meta_keys}. */
+    /** Metadata keys of {@code enum nft_meta_keys}. */
     enum MetaKey {
         MARK(3),
         INPUT_INTERFACE(4),
@@ -41,10 +38,10 @@ public sealed interface Expression {
         }
     }
 
-    /** A fact about the connection. */
+    /** Loads connection tracking data. */
     record Conntrack(ConntrackKey key, Register to) implements Expression {}
 
-    /** Facts, {@code enum nft_ct_keys}; {@code STATE} is a bit: 2 established, 4 related, 8 new. */
+    /** Keys of {@code enum nft_ct_keys}. {@code STATE} is a bit mask: 2 established, 4 related, 8 new. */
     enum ConntrackKey {
         STATE,
         DIRECTION,
@@ -56,17 +53,14 @@ public sealed interface Expression {
         }
     }
 
-    /**
-     * What the routing table says of the destination, in the machine's order: {@code fib daddr .
-     * mark type}. 2 is an address of this machine, {@link #LOCAL}.
-     */
+    /** Loads the routing table's address type for the destination, in host byte order ({@code fib daddr . mark type}). {@link #LOCAL} denotes an address of this machine. */
     record DestinationType(Register to) implements Expression {
 
         /** RTN_LOCAL. */
         public static final int LOCAL = 2;
     }
 
-    /** Ends the rule unless the comparison, of octets from the left, is true. */
+    /** Compares bytes lexicographically and ends the rule if the comparison is false. */
     record Compare(Register register, Relation relation, Bytes with) implements Expression {}
 
     /** {@code enum nft_cmp_ops}. */
@@ -83,51 +77,41 @@ public sealed interface Expression {
         }
     }
 
-    /** Keeps only the bits of a mask. */
+    /** Applies a bitwise AND mask. */
     record Mask(Register from, Register to, Bytes mask) implements Expression {}
 
-    /** These octets. */
+    /** Loads a constant. */
     record Immediate(Register to, Bytes octets) implements Expression {}
 
-    /** Decides what becomes of the packet. */
+    /** Issues a verdict for the packet. */
     record Decide(Verdict verdict) implements Expression {}
 
-    /**
-     * Looks an element up; ends the rule when there is none, or, inverted, when there is one.
-     *
-     * @param to where a map's value goes; null for sets and maps of verdicts
-     * @param verdicts whether it is a map of verdicts, which then decide
-     */
+    /** Looks up an element and ends the rule if it is absent or, when inverted, present. @param to destination of a map's value; null for sets and verdict maps @param verdicts whether the set is a verdict map, whose verdict is then issued */
     record Lookup(
             String set, Register key, @Nullable Register to, boolean verdicts, boolean inverted)
             implements Expression {
 
-        /** Ends the rule unless the set has the element. */
+        /** Returns a lookup that ends the rule unless the set contains the key. */
         public static Lookup in(String set, Register key) {
             return new Lookup(set, key, null, false, false);
         }
 
-        /** The value of a map. */
+        /** Returns a lookup that loads a value from a map. */
         public static Lookup map(String map, Register key, Register to) {
             return new Lookup(map, key, to, false, false);
         }
 
-        /** The verdict of a map decides. */
+        /** Returns a lookup that issues the verdict from a verdict map. */
         public static Lookup decide(String map, Register key) {
             return new Lookup(map, key, null, true, false);
         }
     }
 
-    /**
-     * Changes a dynamic set.
-     *
-     * @param value a map's value, null for a set
-     * @param timeoutMs of the element, 0 for the set's
-     */
+    /** Modifies a dynamic set. @param value the value for a map, or null for a set @param timeoutMs the element's timeout, or 0 for the set's default */
     record Learn(LearnKind kind, String set, Register key, @Nullable Register value, long timeoutMs)
             implements Expression {}
 
-    /** {@code enum nft_dynset_ops}; {@code UPDATE} adds or, if it is there, only renews. */
+    /** Operations of {@code enum nft_dynset_ops}. {@code UPDATE} adds an element, or only renews it if it exists. */
     enum LearnKind {
         ADD,
         UPDATE,
@@ -138,9 +122,7 @@ public sealed interface Expression {
         }
     }
 
-    /**
-     * A number from 0 up to a modulus, one after the other or by chance, in the machine's order.
-     */
+    /** Generates a sequential or random number below the modulus, in host byte order. */
     record Number(Numbering numbering, int modulus, Register to) implements Expression {}
 
     /** {@code enum nft_ng_types}. */
@@ -153,27 +135,23 @@ public sealed interface Expression {
         }
     }
 
-    /** Jenkins' hash of octets modulo a number, in the machine's order. */
+    /** Computes the Jenkins hash of some bytes modulo a number, in host byte order. */
     record Hash(Register from, int bytes, int modulus, int seed, Register to)
             implements Expression {}
 
-    /** Turns a number of 32 bits from the machine's order into the network's. */
+    /** Converts a 32-bit number from host to network byte order. */
     record ToNetworkOrder(Register from, Register to) implements Expression {}
 
-    /**
-     * Changes the destination of the connection; ends the chain.
-     *
-     * @param port null to keep it
-     */
+    /** Applies destination NAT to the connection and ends the chain. @param port null to keep the port */
     record ChangeDestination(Family family, Register address, @Nullable Register port)
             implements Expression {}
 
-    /** Makes this machine's address the source of the connection; ends the chain. */
+    /** Rewrites the connection's source to this machine's address and ends the chain. */
     record Masquerade() implements Expression {}
 
-    /** Counts packets and octets. */
+    /** Counts packets and bytes. */
     record Counter() implements Expression {}
 
-    /** Answers with "port unreachable"; ends the chain. */
+    /** Rejects the packet with "port unreachable" and ends the chain. */
     record RejectPort(Family family) implements Expression {}
 }

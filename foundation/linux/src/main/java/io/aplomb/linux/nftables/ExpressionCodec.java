@@ -4,11 +4,7 @@ import io.aplomb.linux.netlink.NetlinkMessage;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
-/**
- * Expressions as attributes, with the numbers and the order of {@code
- * <linux/netfilter/nf_tables.h>} and nft(8). Numbers are in the network's order, but for those that
- * are data for the packet path.
- */
+/** Encoder of expressions as netlink attributes, with the attribute numbers of {@code <linux/netfilter/nf_tables.h>} in the order that nft(8) uses. Numbers are in network order, except for data that the packet path uses. */
 final class ExpressionCodec {
 
     private static final int EXPRESSION_NAME = 1;
@@ -26,7 +22,7 @@ final class ExpressionCodec {
     private static final int NUMBER_BYTES = 4;
     private static final int VERDICT_REGISTER = 0;
 
-    /** ICMP's and ICMPv6's code of "port unreachable". */
+    /** The "port unreachable" codes of ICMP and ICMPv6. */
     private static final byte[] PORT_UNREACHABLE_4 = {3};
 
     private static final byte[] PORT_UNREACHABLE_6 = {4};
@@ -34,9 +30,7 @@ final class ExpressionCodec {
     private final NetlinkMessage out;
     private final Map<String, Integer> setIds;
 
-    /**
-     * @param setIds numbers of sets made in the same batch
-     */
+    /** Creates an encoder. @param setIds IDs of the sets created in the same batch */
     ExpressionCodec(NetlinkMessage out, Map<String, Integer> setIds) {
         this.out = out;
         this.setIds = setIds;

@@ -1,6 +1,6 @@
 package io.aplomb.linux.nftables;
 
-/** What packets a table sees (nft(8), ADDRESS FAMILIES). */
+/** Address family, which selects the packets that a table processes (nft(8), ADDRESS FAMILIES). */
 public enum Family {
     /** IPv4 and IPv6. */
     INET(1),

@@ -1,15 +1,9 @@
 package io.aplomb.linux.nftables;
 
-/**
- * Where a base chain sees packets.
- *
- * @param priority order among chains at the same point, lowest first; -100 for changing
- *     destinations, 100 for sources, 0 for filters (nft(8), CHAINS)
- * @param accept what becomes of packets that the chain says nothing about: accepted, or dropped
- */
+/** Netfilter hook to which a base chain is attached. @param priority order among the chains of a hook, lowest first: -100 for destination NAT, 0 for filters, 100 for source NAT (nft(8), CHAINS) @param accept the chain's policy: true to accept, false to drop */
 public record Hook(Type type, Point point, int priority, boolean accept) {
 
-    /** What a chain may do. */
+    /** Chain type. */
     public enum Type {
         FILTER("filter"),
         NAT("nat"),
@@ -26,7 +20,7 @@ public record Hook(Type type, Point point, int priority, boolean accept) {
         }
     }
 
-    /** A point of a packet's way, {@code enum nf_inet_hooks}. */
+    /** Position in the packet path ({@code enum nf_inet_hooks}). */
     public enum Point {
         PREROUTING(0),
         INPUT(1),

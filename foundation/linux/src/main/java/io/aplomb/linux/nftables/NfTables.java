@@ -8,21 +8,18 @@ import io.aplomb.linux.netlink.NetlinkReply;
 import java.io.Closeable;
 import java.util.Optional;
 
-/**
- * Has the kernel change its packet filter. Each call waits for the kernel, which does the work
- * within the call. For one thread; needs CAP_NET_ADMIN.
- */
+/** Client that applies changes to the kernel's nftables ruleset. The kernel processes each batch synchronously. Not thread-safe. Requires CAP_NET_ADMIN. */
 public final class NfTables implements Closeable {
 
     private static final int NETLINK_NETFILTER = 12;
     private static final int SOL_SOCKET = 1;
 
-    /** Larger than the usual limit; permitted with CAP_NET_ADMIN. */
+    /** Allows a buffer above the system limit. Requires CAP_NET_ADMIN. */
     private static final int SO_SNDBUFFORCE = 32;
 
     private static final int SO_RCVBUFFORCE = 33;
 
-    /** A batch of ten thousand elements is a megabyte. */
+    /** A batch of ten thousand elements takes about one megabyte. */
     private static final int BUFFER_BYTES = 16 * 1024 * 1024;
 
     private static final int ERROR = 2;
@@ -34,11 +31,7 @@ public final class NfTables implements Closeable {
         this.socket = socket;
     }
 
-    /**
-     * Opens the way to the kernel.
-     *
-     * @throws SystemCallException EPROTONOSUPPORT where the kernel has no netfilter
-     */
+    /** Opens a netfilter netlink socket. @throws SystemCallException with EPROTONOSUPPORT if the kernel lacks netfilter */
     public static NfTables open() throws SystemCallException {
         RawSocket socket =
                 RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_RAW, NETLINK_NETFILTER);
@@ -53,13 +46,7 @@ public final class NfTables implements Closeable {
         }
     }
 
-    /**
-     * Makes all changes of a batch, or none.
-     *
-     * @throws SystemCallException naming the first change that the kernel refused: ENOENT for
-     *     something that is not there, EOPNOTSUPP for an expression this kernel lacks, EPERM
-     *     without CAP_NET_ADMIN
-     */
+    /** Applies a batch atomically. @throws SystemCallException naming the first rejected change: ENOENT for a missing object, EOPNOTSUPP for an unsupported expression, EPERM if CAP_NET_ADMIN is missing */
     public void apply(Batch batch) throws SystemCallException {
         if (batch.isEmpty()) {
             return;
@@ -68,7 +55,8 @@ public final class NfTables implements Closeable {
         sequence = first + batch.count() + 1;
         socket.send(batch.encode(first), SocketAddresses.netlink(0));
         SystemCallException refusal = null;
-        // The kernel has answered before the call came back: errors only, one a message.
+        // The kernel queued its replies before send returned. It replies only to messages that
+        // failed.
         for (Optional<Datagram> next = socket.receive();
                 next.isPresent();
                 next = socket.receive()) {

@@ -2,12 +2,7 @@ package io.aplomb.linux.nftables;
 
 import io.aplomb.base.Check;
 
-/**
- * A place where an expression leaves octets for the next one. The kernel has sixteen words of four
- * octets; a value takes as many as it needs from its first word on.
- *
- * @param word 0..15
- */
+/** Register that passes data between expressions. The kernel has sixteen four-byte slots, and a value occupies as many consecutive slots as it needs. @param word index of the first slot, 0 to 15 */
 public record Register(int word) {
 
     private static final int WORDS = 16;
@@ -19,10 +14,10 @@ public record Register(int word) {
     private static final int FIRST_SMALL = 8;
 
     public Register {
-        Check.argument(word >= 0 && word < WORDS, "a register's word is 0 to 15");
+        Check.argument(word >= 0 && word < WORDS, "register slot must be 0 to 15");
     }
 
-    /** The kernel's number: of a large register where one begins there, as nft(8) writes it. */
+    /** Returns the kernel's register number. Like nft(8), prefers the 16-byte register if one starts at this slot. */
     int number() {
         return word % WORDS_OF_A_LARGE_ONE == 0
                 ? FIRST_LARGE + word / WORDS_OF_A_LARGE_ONE

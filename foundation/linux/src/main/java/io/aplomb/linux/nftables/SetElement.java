@@ -5,18 +5,18 @@ import io.aplomb.base.Bytes;
 /** An element of a set or map. */
 public sealed interface SetElement {
 
-    /** What it is found by; the order of the octets is that of the rule that looks. */
+    /** Returns the key, in the byte order that the rule's lookup uses. */
     Bytes key();
 
-    /** In a set: it is there. In a set of ranges: one begins. */
+    /** Member of a set, or start of a range in an interval set. */
     record Member(Bytes key) implements SetElement {}
 
-    /** In a set of ranges: after the last one that is in. */
+    /** Exclusive end of a range in an interval set. */
     record RangeEnd(Bytes key) implements SetElement {}
 
-    /** In a map: with these octets. */
+    /** Entry of a map. */
     record Entry(Bytes key, Bytes value) implements SetElement {}
 
-    /** In a map of verdicts. */
+    /** Entry of a verdict map. */
     record Decision(Bytes key, Verdict verdict) implements SetElement {}
 }

@@ -3,16 +3,7 @@ package io.aplomb.linux.nftables;
 import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A set, or a map when its elements carry a value.
- *
- * @param key what elements are found by
- * @param value what they carry, null for a set
- * @param interval elements are the begins and ends of ranges
- * @param dynamic rules add elements while packets pass; needs {@code sizeLimit}
- * @param timeoutMs after which an element goes, 0 for never; then a rule may give its own
- * @param sizeLimit how many elements at most, 0 for no limit
- */
+/** Definition of an nftables set or map. @param key the key type @param value the value type of a map, or null for a set @param interval whether the elements are starts and ends of ranges @param dynamic whether rules add elements from the packet path; requires {@code sizeLimit} @param timeoutMs default lifetime of an element, or 0 for no timeouts; if set, a rule may override it @param sizeLimit maximum number of elements, or 0 for no limit */
 public record SetSpec(
         String name,
         Type key,
@@ -23,29 +14,23 @@ public record SetSpec(
         int sizeLimit) {
 
     public SetSpec {
-        Check.argument(!dynamic || sizeLimit > 0, "a set that grows has a limit");
+        Check.argument(!dynamic || sizeLimit > 0, "a dynamic set requires a size limit");
     }
 
-    /** A set without anything special. */
+    /** Returns a set with default options. */
     public static SetSpec of(String name, Type key) {
         return new SetSpec(name, key, null, false, false, 0, 0);
     }
 
-    /** A map without anything special. */
+    /** Returns a map with default options. */
     public static SetSpec map(String name, Type key, Type value) {
         return new SetSpec(name, key, value, false, false, 0, 0);
     }
 
-    /**
-     * What octets mean, for nft(8) to print; the kernel looks at their number alone.
-     *
-     * @param number nft's number of the type; parts of a concatenation are shifted together by six
-     *     bits each
-     * @param bytes how many octets, parts of a concatenation filled up to four
-     */
+    /** Data type of a key or value. The kernel uses only the length; nft(8) uses the type number for printing. @param number nft's type number; in a concatenation each part takes six bits @param bytes the length; in a concatenation each part is padded to a multiple of four */
     public record Type(int number, int bytes) {
 
-        /** A verdict, as value of a map. */
+        /** Value type of a verdict map. */
         public static final Type VERDICT = new Type(0xffff_ff00, 0);
 
         public static final Type INTEGER = new Type(4, 4);
@@ -55,13 +40,13 @@ public record SetSpec(
         public static final Type PORT = new Type(13, 2);
         public static final Type MARK = new Type(19, 4);
 
-        /** Number of an interface, in the machine's order. */
+        /** Interface index in host byte order. */
         public static final Type INTERFACE_INDEX = new Type(20, 4);
 
         private static final int PART_BITS = 6;
         private static final int WORD = 4;
 
-        /** Several values behind each other, each filled up to a multiple of four octets. */
+        /** Returns the concatenation of types, each padded to a multiple of four bytes. */
         public static Type concatenation(Type... parts) {
             int number = 0;
             int bytes = 0;

@@ -1,24 +1,24 @@
 package io.aplomb.linux.nftables;
 
-/** What becomes of a packet (nft(8), VERDICT STATEMENTS). */
+/** Verdict on a packet (nft(8), VERDICT STATEMENTS). */
 public sealed interface Verdict {
 
-    /** It is discarded without a word. */
+    /** Discards the packet silently. */
     record Drop() implements Verdict {}
 
-    /** It goes on to the next hook. */
+    /** Passes the packet to the next hook. */
     record Accept() implements Verdict {}
 
-    /** Another chain decides; if it does not, this one goes on. */
+    /** Evaluates another chain, and continues in this one if it issues no verdict. */
     record Jump(String chain) implements Verdict {}
 
-    /** Another chain decides; if it does not, the base chain's policy does. */
+    /** Evaluates another chain, and applies the base chain's policy if it issues no verdict. */
     record Goto(String chain) implements Verdict {}
 
-    /** Back to the chain that jumped here. */
+    /** Returns to the calling chain. */
     record Return() implements Verdict {}
 
-    /** NF_* and NFT_* of the kernel. */
+    /** Returns the kernel's NF_* or NFT_* code. */
     default int code() {
         return switch (this) {
             case Drop _ -> 0;

@@ -1,10 +1,4 @@
-/**
- * nf_tables by netlink: tables, chains, rules, sets and maps, changed together or not at all
- * (nft(8), {@code <linux/netfilter/nf_tables.h>}).
- *
- * <p>A {@link io.aplomb.linux.nftables.Batch} says what to change, {@link
- * io.aplomb.linux.nftables.NfTables} has the kernel do it.
- */
+/** Netlink client for nf_tables, with atomic changes to tables, chains, rules, sets and maps (nft(8), {@code <linux/netfilter/nf_tables.h>}). <p>A {@link io.aplomb.linux.nftables.Batch} lists the changes and {@link io.aplomb.linux.nftables.NfTables} applies them. */
 @NullMarked
 package io.aplomb.linux.nftables;
 

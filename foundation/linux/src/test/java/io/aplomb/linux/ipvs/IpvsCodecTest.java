@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Octet by octet what keepalived sends, and back. */
+/** Tests that the encoding matches keepalived's messages byte for byte, and that it round-trips. */
 class IpvsCodecTest {
     private static final int TCP = 6;
     private static final int UDP = 17;
@@ -24,7 +24,7 @@ class IpvsCodecTest {
     private static final IpvsService PERSISTENT =
             new IpvsService(key(TCP, "10.0.0.1", 443), "wlc", IpvsService.PERSISTENT, 50, 24);
 
-    /** keepalived names a service without its persistence when it speaks of a real server. */
+    /** keepalived omits a service's persistence settings in commands for its real servers. */
     private static final IpvsService PLAIN =
             new IpvsService(key(TCP, "10.0.0.1", 443), "wlc", 0, 0, 32);
 

@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Whether this kernel has IPVS, asked twice. */
+/** Compares the detection of IPVS with a second source. */
 class IpvsTest {
 
     @Test
     void open_saysWhetherTheKernelHasIt() throws Exception {
         try (Ipvs ipvs = Ipvs.open().orElse(null)) {
-            // A kernel that has it shows its table.
+            // A kernel with IPVS exposes its table.
             assertThat(ipvs != null).isEqualTo(Files.exists(Path.of("/proc/net/ip_vs")));
         }
     }

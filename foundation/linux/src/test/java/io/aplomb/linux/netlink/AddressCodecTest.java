@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Octet for octet as {@code <linux/if_addr.h>} and {@code <linux/netlink.h>} have them. */
+/** Tests that the encoding matches {@code <linux/if_addr.h>} and {@code <linux/netlink.h>} byte for byte. */
 class AddressCodecTest {
 
     private static final String PROTOCOL = "05000b00ba000000";

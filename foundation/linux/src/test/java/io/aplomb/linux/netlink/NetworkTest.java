@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Against the real kernel, in a network that each test has for itself. */
+/** Tests against the real kernel, each in its own network namespace. */
 @Timeout(60)
 class NetworkTest {
     private static final int OURS = 186;
@@ -143,7 +143,7 @@ class NetworkTest {
         assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
     }
 
-    /** The thread's network dies with it. */
+    /** Runs the work in a new network namespace, which is destroyed when its thread exits. */
     private static <T> T inNetworkOfItsOwn(Callable<T> work) throws Exception {
         FutureTask<T> task =
                 new FutureTask<>(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(90)
 class ProcessEventsTest {
 
-    /** As a kernel 6.18 on x86-64 sent it, behind the netlink header. */
+    /** Payload after the netlink header, captured from Linux 6.18 on x86-64. */
     private static final String FORK =
             "01000000"
                     + "01000000"

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Beside the messages that keepalived 2.2.7 sends for the same routes, as strace(1) shows them. */
+/** Compares the encoding with the messages that keepalived 2.2.7 sends for the same routes, captured with strace(1). */
 class RouteCodecTest {
 
     private static final int KEEPALIVED = 18;

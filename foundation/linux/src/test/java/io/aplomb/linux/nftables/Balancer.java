@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The table of balancer.nft. */
+/** Test fixture that builds the table of balancer.nft. */
 final class Balancer {
     private static final Family IP = Family.IP;
     private static final String TABLE = "probe";
@@ -181,7 +181,7 @@ final class Balancer {
         return Bytes.of(HexFormat.of().parseHex(digits.replace(" ", "")));
     }
 
-    /** A number in the machine's order. */
+    /** Encodes a number in host byte order. */
     static Bytes order(int number) {
         return Bytes.of(
                 ByteBuffer.allocate(4).order(ByteOrder.nativeOrder()).putInt(number).array());

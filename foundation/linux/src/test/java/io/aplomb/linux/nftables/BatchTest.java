@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Octet by octet what nft(8) sends for the same table, as strace(1) saw it. */
+/** Tests that the encoding matches byte for byte what nft(8) sends for the same table, captured with strace(1). */
 class BatchTest {
 
     @Test

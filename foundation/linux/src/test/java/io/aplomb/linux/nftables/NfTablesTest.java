@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Against the real kernel, in a network that each test has for itself; nft(8) reads back. */
+/** Tests against the real kernel, each in its own network namespace, verified with nft(8). */
 @Timeout(60)
 class NfTablesTest {
 
@@ -124,7 +124,7 @@ class NfTablesTest {
         return said;
     }
 
-    /** The thread's network dies with it. */
+    /** Runs the work in a new network namespace, which is destroyed when its thread exits. */
     private static <T> T inNetworkOfItsOwn(Callable<T> work) throws Exception {
         FutureTask<T> task =
                 new FutureTask<>(

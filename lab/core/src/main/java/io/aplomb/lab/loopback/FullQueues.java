@@ -8,25 +8,22 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Connections that nobody takes, so many that a listening program has room for no other: whoever
- * connects gets no answer, as from behind a pulled cable. For programs that stand still.
- */
+/** Fills the accept queues of a suspended program, so that further connection attempts time out as if its cable were unplugged. */
 public final class FullQueues implements Closeable {
-    /** The kernel makes a connection on loopback at once, or when a busy computer lets it. */
+    /** Loopback connections complete at once unless the host is busy. */
     private static final int LIMIT_MS = 100;
 
-    /** So often in a row is no chance: there is no room left. */
+    /** This many consecutive timeouts mean that the queue is full. */
     private static final int VAIN = 3;
 
-    /** Linux gives room for 4096 (net.core.somaxconn) unless somebody wants more. */
+    /** The default queue limit on Linux is 4096 (net.core.somaxconn). */
     private static final int MOST = 5_000;
 
     private final List<Socket> connections = new ArrayList<>();
 
     private FullQueues() {}
 
-    /** Fills the queues of these places; where nobody listens there is none. */
+    /** Fills the accept queues at these addresses, skipping those without a listener. */
     public static FullQueues at(List<InetSocketAddress> places) throws IOException {
         FullQueues all = new FullQueues();
         for (InetSocketAddress place : places) {
@@ -40,7 +37,7 @@ public final class FullQueues implements Closeable {
         for (int count = 0; count < MOST && vain < VAIN; count++) {
             Socket socket = new Socket();
             try {
-                // When it is closed it is gone: the program does not take it for a client.
+                // Reset on close, so that the program does not see the connection as a client.
                 socket.setSoLinger(true, 0);
                 socket.connect(place, LIMIT_MS);
                 connections.add(socket);

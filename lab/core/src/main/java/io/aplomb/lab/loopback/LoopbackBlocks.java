@@ -12,17 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Loopback addresses that no other lab of this computer uses: 127.20.0.0/16 and so on, one block
- * for each network. Who listens at a block's last address has it, so a killed lab gives it back.
- */
+/** Reservation of loopback address blocks (127.20.0.0/16 and up), one per network, that no other lab on this host uses. A block is held by listening on its last address, so a killed lab releases it automatically. */
 public final class LoopbackBlocks implements Closeable {
-    /** Far from 127.0 and 127.1, which have uses. */
+    /** Avoids 127.0 and 127.1, which are in common use. */
     private static final int FIRST = 20;
 
     private static final int LAST = 250;
 
-    /** Nobody listens there but labs. */
+    /** Used only for these reservations. */
     private static final int PORT = 55_006;
 
     private static final int LAST_ADDRESS = 0x7F00_FFFE;
@@ -37,7 +34,7 @@ public final class LoopbackBlocks implements Closeable {
             for (IpNetwork network : networks) {
                 if (network.prefixBits() < LoopbackMap.WIDEST_PREFIX_BITS) {
                     throw new IOException(
-                            "%s is too large for loopback addresses; use a /%d or a smaller one"
+                            "%s is too large for loopback addresses; use a /%d or smaller"
                                     .formatted(network, LoopbackMap.WIDEST_PREFIX_BITS));
                 }
                 blocks.put(network, reserve());
@@ -49,7 +46,7 @@ public final class LoopbackBlocks implements Closeable {
         }
     }
 
-    /** Takes a block for each network until this is closed, or this process has ended. */
+    /** Reserves a block for each network until this object is closed or the process exits. */
     public static LoopbackBlocks reserve(Collection<IpNetwork> networks) throws IOException {
         return new LoopbackBlocks(networks);
     }
@@ -64,13 +61,13 @@ public final class LoopbackBlocks implements Closeable {
                 holds.add(new ServerSocket(PORT, 1, last(block)));
                 return block;
             } catch (IOException taken) {
-                // Another lab has it.
+                // Another lab holds this block.
             }
         }
         throw new IOException("all loopback addresses are taken by other labs");
     }
 
-    /** The first port that this user may listen at, found out at an address that is this lab's. */
+    /** Returns the lowest port that this user may bind, probed on one of this lab's addresses. */
     private int lowestPort() {
         try (ServerSocket _ =
                 new ServerSocket(HIGHEST_PRIVILEGED_PORT, 1, holds.getFirst().getInetAddress())) {

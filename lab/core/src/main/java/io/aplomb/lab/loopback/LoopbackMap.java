@@ -6,29 +6,22 @@ import io.aplomb.lab.topology.MachinePlan.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Which loopback address stands for which of a topology, and which port for which. An address keeps
- * its last two numbers: 10.5.1.11 is 127.20.1.11. Pure.
- *
- * @param blocks the second number of the loopback addresses, for each network
- * @param lowestPort that may be listened at; those below are {@value #SHIFT} higher
- */
+/** Maps a topology's addresses and ports to loopback equivalents. An address keeps its last two bytes: 10.5.1.11 becomes 127.20.1.11. Immutable. @param blocks the second byte of the loopback addresses for each network @param lowestPort the lowest port that may be bound; lower ports are raised by {@value #SHIFT} */
 public record LoopbackMap(Map<IpNetwork, Integer> blocks, int lowestPort) {
-    /** Leaves 80 and 8080, 443 and 8443 two ports each. */
+    /** Keeps 80 distinct from 8080, and 443 from 8443. */
     private static final int SHIFT = 10_000;
 
-    /** Of the address, two octets are kept. */
+    /** Only the last two bytes of an address are preserved. */
     static final int WIDEST_PREFIX_BITS = 16;
 
     private static final int LOOPBACK = 127;
     private static final int KEPT = 0xFFFF;
 
-    /** Keeps a copy, in its order. */
     public LoopbackMap {
         blocks = new LinkedHashMap<>(blocks);
     }
 
-    /** What stands for an address; itself when it is in none of the networks. */
+    /** Maps an address. One outside all networks is returned unchanged. */
     public IpAddress address(IpAddress address) {
         for (var block : blocks.entrySet()) {
             if (block.getKey().contains(address)) {
@@ -39,12 +32,12 @@ public record LoopbackMap(Map<IpNetwork, Integer> blocks, int lowestPort) {
         return address;
     }
 
-    /** What stands for a port. */
+    /** Maps a port. */
     public int port(int port) {
         return port < lowestPort ? port + SHIFT : port;
     }
 
-    /** What stands for a place to listen at. */
+    /** Maps a listening endpoint. */
     public Endpoint endpoint(Endpoint endpoint) {
         return new Endpoint(endpoint.address().map(this::address), port(endpoint.port()));
     }

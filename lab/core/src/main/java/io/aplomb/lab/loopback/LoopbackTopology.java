@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What becomes of a topology where machines have no networks of their own. Pure. */
+/** Adapts a topology to a lab whose machines have no networks of their own. Has no side effects. */
 public final class LoopbackTopology {
     private final Topology written;
     private final LoopbackMap map;
@@ -25,16 +25,12 @@ public final class LoopbackTopology {
         this.map = map;
     }
 
-    /**
-     * The same with the addresses that stand for its own; what cannot be is left out.
-     *
-     * @param reason why there are no networks, for people
-     */
+    /** Returns the topology with loopback addresses and without the unsupported services. @param reason a message explaining why there are no networks */
     public Topology adapted(String reason) {
         Map<String, IpAddress> hosts = new LinkedHashMap<>();
         written.hosts().forEach((name, address) -> hosts.put(name, map.address(address)));
         List<LeftOut> leftOut = new ArrayList<>();
-        leftOut.add(new LeftOut("networks, and so slow, and cuts between two machines", reason));
+        leftOut.add(new LeftOut("networks, and therefore delays and cuts between two machines", reason));
         leftOut.addAll(servicesLeftOut());
         leftOut.addAll(written.leftOut());
         return new Topology(
@@ -95,22 +91,16 @@ public final class LoopbackTopology {
                 .toList();
     }
 
-    /**
-     * An address that services which are left out would have brought to one of their machines: the
-     * lab does it for them.
-     *
-     * @param machines that may have it, the best one first: their addresses by their names
-     */
+    /** A virtual IP that the lab emulates in place of the omitted services that would manage it. @param machines the addresses of the candidate machines by name, in order of preference */
     public record Shared(IpAddress address, Set<Integer> ports, Map<String, IpAddress> machines) {
 
-        /** Keeps copies, in their order. */
         public Shared {
             ports = new LinkedHashSet<>(ports);
             machines = new LinkedHashMap<>(machines);
         }
     }
 
-    /** All addresses that machines would have shared. */
+    /** Returns all virtual IPs to emulate. */
     public List<Shared> shared() {
         Map<IpAddress, Map<String, IpAddress>> candidates = new LinkedHashMap<>();
         Map<IpAddress, Set<Integer>> ports = new LinkedHashMap<>();

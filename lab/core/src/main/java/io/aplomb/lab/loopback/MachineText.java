@@ -17,31 +17,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Says for one machine on loopback addresses what a text says for one with a network and files of
- * its own. Pure. Three things are changed:
- *
- * <ul>
- *   <li>addresses, names with a dot and URLs of the lab, with the port behind them; 0.0.0.0 and
- *       127.0.0.1 are the machine's own address, for all machines share the real ones;
- *   <li>{@code :80}, {@code *:80} and nginx's {@code listen 80;}, all addresses, are the machine's
- *       own one, too;
- *   <li>paths of files that the machine has for itself lie in its folder.
- * </ul>
- */
+/** Rewrites configurations and commands written for a machine with its own network and file system so that they work on loopback addresses. Has no side effects. It rewrites: <ul> <li>the lab's addresses, dotted names and URLs, with their ports; 0.0.0.0 and 127.0.0.1 become the machine's own address, because all machines share the real ones; <li>wildcard listeners ({@code :80}, {@code *:80} and nginx's {@code listen 80;}), which also get the machine's own address; <li>paths of the machine's private files, which move into its directory. </ul> */
 public final class MachineText {
     private static final IpAddress ALL = IpAddress.v4(0);
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
 
-    /** What a machine writes there is its own, whoever else has such a folder. */
+    /** Top-level directories that are always private to a machine. */
     private static final Set<String> OWN_TOPS = Set.of("run", "srv", "var");
 
-    /** A listening place on all addresses, as a word or the begin of one. */
+    /** Matches a wildcard listening address at the start of a token. */
     private static final Pattern ANYWHERE =
             Pattern.compile("(?<![^\\s\"'=,])\\*?:(\\d{1,5})(?![\\d:])");
 
-    /** nginx names a port alone; HAProxy's sections of that word end in no semicolon. */
+    /** Matches nginx's port-only listen directive. HAProxy's listen sections have no semicolon. */
     private static final Pattern PORT_ALONE =
             Pattern.compile("(\\blisten[ \\t]+)(\\d{1,5}(?:[ \\t][^;\\n]*)?;)");
 
@@ -56,10 +45,7 @@ public final class MachineText {
     private final Map<String, IpAddress> names = new HashMap<>();
     private final Pattern places;
 
-    /**
-     * @param topology as it was written
-     * @param root the folder that stands for the machine's {@code /}
-     */
+    /** @param topology the original topology @param root the directory that serves as the machine's {@code /} */
     public MachineText(LoopbackMap map, Topology topology, MachinePlan machine, Path root) {
         this.map = map;
         this.root = root;
@@ -89,7 +75,7 @@ public final class MachineText {
                             });
         }
         String address = "(?:\\d{1,3}\\.){3}\\d{1,3}";
-        // Alone, a name without a dot may be any word; in a URL it can only be a machine.
+        // A name without a dot is recognized as a machine only inside a URL.
         places =
                 Pattern.compile(
                         "(?:(https?)://(%1$s%2$s)|(?<![\\w.-])(%1$s|localhost(?=:\\d)%3$s))"
@@ -111,12 +97,12 @@ public final class MachineText {
                 .collect(Collectors.joining());
     }
 
-    /** The words of a command. */
+    /** Rewrites the arguments of a command. */
     public List<String> words(List<String> words) {
         return words.stream().map(this::text).toList();
     }
 
-    /** Any text: a configuration, or a line for a shell. */
+    /** Rewrites a configuration or a shell command line. */
     public String text(String text) {
         String placed = places.matcher(text).replaceAll(this::place);
         String listening =
@@ -146,7 +132,7 @@ public final class MachineText {
         return place.toString();
     }
 
-    /** What stands for an address or a name; null when it is not of this lab. */
+    /** Maps an address or host name. Returns null if it does not belong to this lab. */
     private @Nullable IpAddress address(String word) {
         IpAddress named = names.get(word);
         IpAddress written = named == null ? IpAddress.parse(word) : named;

@@ -15,14 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Stands for VRRP where there is none: connections to an address that machines would share are
- * carried to the first of them that takes them. Any thread may ask.
- */
+/** Emulates a VRRP virtual IP in loopback mode by relaying each connection to the first candidate machine that accepts it. Thread-safe. */
 public final class SharedAddress implements Closeable {
     private static final int BACKLOG = 128;
 
-    /** Loopback answers at once; a machine that hangs does so with a full queue only. */
+    /** Loopback connections complete at once, even to a suspended machine, unless its accept queue is full. */
     private static final int CONNECT_LIMIT_MS = 1_000;
 
     private final Shared plan;
@@ -34,11 +31,7 @@ public final class SharedAddress implements Closeable {
         this.alive = alive;
     }
 
-    /**
-     * Listens at all of its ports.
-     *
-     * @param alive whether a machine could say by VRRP that it is there
-     */
+    /** Listens on all ports of the virtual IP. @param alive whether the named machine would be able to send VRRP adverts */
     public static SharedAddress open(Shared plan, Predicate<String> alive) throws IOException {
         SharedAddress shared = new SharedAddress(plan, alive);
         try {
@@ -58,14 +51,14 @@ public final class SharedAddress implements Closeable {
         return plan.address();
     }
 
-    /** The machine that would be given a connection now; empty when none takes one. */
+    /** Returns the machine that would receive a connection now; empty if none accepts one. */
     public Optional<String> holder() {
         for (var machine : candidates()) {
             for (int port : plan.ports()) {
                 try (Socket _ = connect(machine.getValue(), port)) {
                     return Optional.of(machine.getKey());
                 } catch (IOException refused) {
-                    // The next one may have it.
+                    // Try the next candidate.
                 }
             }
         }
@@ -78,7 +71,7 @@ public final class SharedAddress implements Closeable {
                 Socket client = listener.accept();
                 Thread _ = Thread.ofVirtual().start(() -> serve(client, listener.getLocalPort()));
             } catch (IOException closed) {
-                // The lab ends.
+                // The lab is shutting down.
             }
         }
     }
@@ -90,11 +83,11 @@ public final class SharedAddress implements Closeable {
                     Relay.carry(client, server);
                     return;
                 } catch (IOException refused) {
-                    // The next one may take it.
+                    // Try the next candidate.
                 }
             }
         } catch (IOException gone) {
-            // The client has closed first.
+            // The client closed the connection first.
         }
     }
 

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Changes texts where they lie. */
+/** Rewrites text files in place. */
 public final class TextFiles {
-    /** Larger files are no configurations. */
+    /** Larger files are assumed not to be configurations. */
     private static final long LARGEST_BYTES = 1 << 20;
 
     private TextFiles() {}
 
-    /** Changes a file, or all below a folder; what is no text stays as it is. */
+    /** Rewrites a file, or all files below a directory. Binary files are left unchanged. */
     public static void rewrite(Path place, UnaryOperator<String> change) throws IOException {
         try (Stream<Path> all = Files.walk(place)) {
             for (Path file : (Iterable<Path>) all::iterator) {

@@ -1,7 +1,4 @@
-/**
- * A lab where no networks can be made: each address of the topology has a loopback address that
- * stands for it, and texts are changed to match.
- */
+/** Fallback for hosts without network namespaces: maps each address of the topology to a loopback address and rewrites configurations to match. */
 @NullMarked
 package io.aplomb.lab.loopback;
 

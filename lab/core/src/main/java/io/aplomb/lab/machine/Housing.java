@@ -5,48 +5,36 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * What a machine lives in, from its boot to its end. Its {@link LabMachine} opens and closes it,
- * one at a time; the rest is for any thread.
- */
+/** The isolated environment of a machine, from boot to shutdown. Its {@link LabMachine} serializes the calls that open and close it; the other methods are thread-safe. */
 sealed interface Housing permits NamespaceHousing, LoopbackHousing {
 
-    /**
-     * Makes it, with its addresses.
-     *
-     * @return its first process, as this computer counts it
-     * @throws IOException with the reason; nothing is left then
-     */
+    /** Creates the sandbox with its addresses. @return the host PID of its init process @throws IOException if creation fails; nothing is left behind */
     long open() throws IOException;
 
-    /** From now on nothing that its programs send arrives. */
+    /** Blocks all traffic that its programs send from now on. */
     void unplug() throws IOException;
 
-    /** Ends all that runs there, and returns when it has; there may be nothing. */
+    /** Kills all its processes, if any, and waits until they have exited. */
     void close() throws IOException;
 
-    /** Does something whose sockets are the machine's. */
+    /** Runs a task whose sockets belong to the machine. */
     <T> T call(Callable<T> work) throws IOException;
 
-    /**
-     * The command that leads there: the words of env(1) follow.
-     *
-     * @param options further ones of nsenter(1)
-     */
+    /** Returns the command prefix that enters the sandbox, to be followed by env(1) arguments. @param options additional nsenter(1) options */
     List<String> entrance(List<String> options);
 
-    /** The words of a program as they have to be said there. */
+    /** Adapts a program's arguments to the sandbox. */
     List<String> words(List<String> words);
 
-    /** Whether what leads there stays as the parent of the program. */
+    /** Returns whether the entering command remains as the program's parent process. */
     boolean entersByChild();
 
-    /** All processes but the first one, the oldest first. */
+    /** Returns the PIDs of all processes except init, oldest first. */
     List<Long> processes() throws IOException;
 
-    /** Whether its kernel has an address for its own. */
+    /** Returns whether the address is local to the machine. */
     boolean holds(String address) throws IOException;
 
-    /** Where a file of the machine is for this process. */
+    /** Translates a path on the machine to one that this process can access. */
     Path file(Path path);
 }

@@ -19,19 +19,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/**
- * A machine: it boots, runs programs and loses its power; what lies in its folder stays. It has
- * namespaces for network, mounts, processes and its name, or where those are refused loopback
- * addresses and a mark on its processes. Any thread may drive it.
- */
+/** A simulated machine that can boot, run programs and lose power; its directory persists across boots. It has its own network, mount, PID and UTS namespaces or, where those are denied, loopback addresses and a marker on its processes. Thread-safe. */
 public final class LabMachine {
-    /** Far above what a busy computer needs; only failures wait so long. */
+    /** Generous even for a busy host; only failures take this long. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private static final String STANDARD_PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** This computer's labs are no business of a machine in one. */
+    /** Overridden so that a machine does not see the host's labs. */
     private static final String LABS = "APLOMB_LABS";
 
     private static final String JAVA_OPTIONS = "APLOMB_JAVA_OPTS";
@@ -45,7 +41,7 @@ public final class LabMachine {
     private final Housing housing;
     private final Map<String, String> environment = new ConcurrentHashMap<>();
 
-    /** What entered the machine with a program, while it has not ended. */
+    /** The live processes that entered the machine to start a program. */
     private final List<Process> entries = new CopyOnWriteArrayList<>();
 
     private final AtomicInteger runs = new AtomicInteger();
@@ -53,14 +49,7 @@ public final class LabMachine {
     private volatile long init;
     private volatile boolean frozen;
 
-    /**
-     * One that is off.
-     *
-     * @param number that no other machine on these cables has
-     * @param folder its disk: what it writes in {@code root}, logs beside that
-     * @param layers folders whose {@code etc}, {@code usr} and so on lie over this computer's
-     * @param addresses with prefix lengths, one for each of the first networks; empty for none
-     */
+    /** Creates a powered-off machine. @param number unique among the machines on these cables @param folder its disk: written files go to {@code root}, with logs beside it @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's @param addresses one per network, with prefix length; an empty string if it is not on that network */
     public LabMachine(
             String name,
             int number,
@@ -76,7 +65,7 @@ public final class LabMachine {
                 new NamespaceHousing(name, number, folder, layers, cables, addresses));
         setVariable("PATH", path(STANDARD_PATH));
         setVariable(LABS, OWN_LABS);
-        // Where its processes are found is its own affair, whatever holds for who runs the lab.
+        // Do not inherit the runtime directory of the user who runs the lab.
         setVariable("APLOMB_RUN", "");
     }
 
@@ -90,19 +79,12 @@ public final class LabMachine {
         setVariable(JAVA_OPTIONS, javaOptions());
     }
 
-    /**
-     * Many Java machines start at once on one computer: the second compiler would take it whole.
-     */
+    /** Disables the C2 compiler, which would saturate the host when many JVMs start at once. */
     private static String javaOptions() {
         return "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault(JAVA_OPTIONS, "");
     }
 
-    /**
-     * One that is off, and on loopback addresses when it is on.
-     *
-     * @param text says what its files and commands mean there
-     * @param addresses as for the others, but those of this computer
-     */
+    /** Creates a powered-off machine that uses loopback addresses. @param text rewrites its files and commands @param addresses as for the constructor, but loopback addresses */
     public static LabMachine onLoopback(
             String name, int number, Path folder, MachineText text, List<String> addresses) {
         String address = addresses.stream().filter(each -> !each.isEmpty()).findFirst().orElse("/");
@@ -125,23 +107,23 @@ public final class LabMachine {
         return name;
     }
 
-    /** What the cables know it by. */
+    /** Returns the number that identifies the machine on the cables. */
     public int number() {
         return number;
     }
 
-    /** Its address on the first network, without the prefix length. */
+    /** Returns its address on the first network, without the prefix length. */
     public String address() {
         return address(0);
     }
 
-    /** Its address on a network, without the prefix length. */
+    /** Returns its address on a network, without the prefix length. */
     public String address(int network) {
         String address = addresses.get(network);
         return address.substring(0, address.indexOf('/'));
     }
 
-    /** The numbers of the networks that it is on. */
+    /** Returns the numbers of the networks that it is attached to. */
     public List<Integer> networks() {
         List<Integer> result = new ArrayList<>();
         for (int network = 0; network < addresses.size(); network++) {
@@ -152,12 +134,12 @@ public final class LabMachine {
         return result;
     }
 
-    /** What its disk holds: it is there when the machine boots again. */
+    /** Returns the directory that holds its disk and persists across boots. */
     public Path folder() {
         return folder;
     }
 
-    /** Sets a variable for all programs that are started from now on. */
+    /** Sets an environment variable for all programs started from now on. */
     public void setVariable(String variable, String value) {
         environment.put(variable, value);
     }
@@ -166,45 +148,41 @@ public final class LabMachine {
         return init != 0;
     }
 
-    /** Whether it was stopped by {@link #signalAll} and hangs. */
+    /** Returns whether {@link #signalAll} has suspended the machine. */
     public boolean isFrozen() {
         return frozen;
     }
 
-    /** Its first process, as this computer counts it; 0 while it is off. */
+    /** Returns the host PID of its init process, or 0 while it is off. */
     public long init() {
         return init;
     }
 
-    /**
-     * Switches it on, and returns when it has its addresses and its services were started.
-     *
-     * @throws IOException with what it said, when it does not boot
-     */
+    /** Boots the machine and returns once its addresses are configured and its services started. @throws IOException with the boot output, if booting fails */
     public synchronized void boot() throws IOException {
         Files.createDirectories(folder);
         init = housing.open();
         services.startAll();
     }
 
-    /** What it runs by itself: from its next boot on. */
+    /** Returns the services that the machine starts at boot. */
     public Services services() {
         return services;
     }
 
-    /** As by a power cut: nothing is sent any more, and all processes are gone. */
+    /** Simulates a power failure: nothing more is sent, and all processes are killed. */
     public synchronized void powerOff() throws IOException {
         housing.unplug();
         end();
     }
 
-    /** Ends all that runs on it, and returns when it has. */
+    /** Kills all processes and waits until they have exited. */
     public synchronized void end() throws IOException {
         init = 0;
         frozen = false;
         housing.close();
         for (Process entry : entries) {
-            // It may have been stopped with what it led to, and would never notice.
+            // It may have been suspended along with its child and would never exit.
             entry.destroyForcibly();
             awaitEnd(name, entry);
         }
@@ -213,11 +191,11 @@ public final class LabMachine {
 
     static void awaitEnd(String name, Process process) throws IOException {
         if (!LabProcess.ends(process, LIMIT)) {
-            throw new IOException(name + " does not end");
+            throw new IOException(name + " does not exit");
         }
     }
 
-    /** Does something whose sockets are the machine's, and waits for it. */
+    /** Runs a task whose sockets belong to the machine, and waits for its result. */
     public <T> T call(Callable<T> work) throws IOException {
         if (!isOn()) {
             throw new IOException(name + " is off");
@@ -225,28 +203,28 @@ public final class LabMachine {
         return housing.call(work);
     }
 
-    /** Sends a signal to all processes but the first one: SIGSTOP freezes a machine. */
+    /** Sends a signal to all processes except init. SIGSTOP freezes the machine. */
     public void signalAll(Signal signal) throws IOException {
         frozen = signal == Signal.STOP;
-        // The newest first, so that no parent wakes for a child.
+        // Newest first, so that no parent wakes up because of its child.
         signal.send(processes().reversed());
         if (signal == Signal.CONT) {
-            // nsenter stops itself when what it started is stopped.
+            // nsenter stops itself when its child is stopped.
             signal.send(entries.stream().filter(Process::isAlive).map(Process::pid).toList());
         }
     }
 
-    /** All processes but the first one, as this computer counts them, the oldest first. */
+    /** Returns the host PIDs of all processes except init, oldest first. */
     public List<Long> processes() throws IOException {
         return housing.processes();
     }
 
-    /** Runs a program to its end. */
+    /** Runs a program to completion. */
     public Outcome run(String... words) throws IOException {
         return run(List.of(words));
     }
 
-    /** Runs a program to its end; it is ended when it takes longer than two minutes. */
+    /** Runs a program to completion, killing it after two minutes. */
     public Outcome run(List<String> words) throws IOException {
         Path output = Files.createTempFile(folder, "run", ".out");
         try {
@@ -261,12 +239,7 @@ public final class LabMachine {
         }
     }
 
-    /**
-     * Runs a program that must succeed.
-     *
-     * @return what it printed
-     * @throws IOException with what it printed, when it fails
-     */
+    /** Runs a program that must succeed. @return its output @throws IOException with its output, if it fails */
     public String must(String... words) throws IOException {
         Outcome outcome = run(words);
         if (outcome.exitCode() != 0) {
@@ -276,20 +249,20 @@ public final class LabMachine {
         return outcome.output();
     }
 
-    /** Starts a program that stays; its output is a file of the folder. */
+    /** Starts a background program that logs to a new file in the machine's directory. */
     public LabProcess start(String... words) throws IOException {
         Path program = Objects.requireNonNull(Path.of(words[0]).getFileName());
         Path log = folder.resolve("%s-%d.log".formatted(program, runs.incrementAndGet()));
         return start(List.of(words), log);
     }
 
-    /** Starts a program that stays, and adds what it prints to a file. */
+    /** Starts a background program and appends its output to a file. */
     public LabProcess start(List<String> words, Path log) throws IOException {
         if (!isOn()) {
             throw new IOException(name + " is off");
         }
         List<String> command = new ArrayList<>(entering(List.of()));
-        // A session of its own, as a service has.
+        // Give it its own session, like a service.
         command.add("setsid");
         command.addAll(words(words));
         Process entry =
@@ -303,11 +276,7 @@ public final class LabMachine {
         return new LabProcess(entry, housing.entersByChild(), log);
     }
 
-    /**
-     * The command that leads into the machine: the {@link #words} of a program follow.
-     *
-     * @param options further ones of nsenter(1)
-     */
+    /** Returns the command prefix that enters the machine, to be followed by a program's adapted arguments. @param options additional nsenter(1) options */
     public List<String> entering(List<String> options) {
         List<String> command = new ArrayList<>(housing.entrance(options));
         if (!command.getFirst().equals("env")) {
@@ -317,21 +286,17 @@ public final class LabMachine {
         return command;
     }
 
-    /** The words of a program as they have to be said on the machine. */
+    /** Adapts a program's arguments to the machine. */
     public List<String> words(List<String> words) {
         return housing.words(words);
     }
 
-    /** Whether a file is there, also on what only this machine has mounted. */
+    /** Returns whether a file exists on the machine, including on its private mounts. */
     public boolean hasFile(Path file) {
         return Files.exists(housing.file(file));
     }
 
-    /**
-     * All that its interfaces have, also those that are down and give no answer by any of them.
-     *
-     * @throws IOException when it is off
-     */
+    /** Returns the addresses of all its interfaces, including those that are down. @throws IOException if the machine is off */
     public Set<IpAddress> addresses() throws IOException {
         return call(
                 () -> {
@@ -343,7 +308,7 @@ public final class LabMachine {
                 });
     }
 
-    /** Whether its kernel has an address for its own, of version 4, and answers by it. */
+    /** Returns whether an IPv4 address is local to the machine and in use. */
     public boolean holds(String address) throws IOException {
         return housing.holds(address);
     }

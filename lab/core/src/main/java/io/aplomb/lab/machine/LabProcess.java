@@ -12,35 +12,33 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/** A program that was started on a machine and stays, with all that it starts. Any thread. */
+/** A background program on a machine, together with its descendants. Thread-safe. */
 public final class LabProcess {
-    /** Far above what a busy computer needs; only failures wait so long. */
+    /** Generous even for a busy host; only failures take this long. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** In /proc/PID/stat, proc_pid_stat(5). */
+    /** The state letter in /proc/PID/stat; see proc_pid_stat(5). */
     private static final char STOPPED = 'T';
 
-    /** What entered the machine. */
+    /** The process that entered the machine. */
     private final Process entry;
 
     private final boolean isParent;
     private final Path log;
 
-    /**
-     * @param isParent whether the program is a child of what entered the machine, or the same
-     */
+    /** @param isParent whether the program is a child of that process rather than the process itself */
     LabProcess(Process entry, boolean isParent, Path log) {
         this.entry = entry;
         this.isParent = isParent;
         this.log = log;
     }
 
-    /** The file of what it printed. */
+    /** Returns the file that receives its output. */
     public Path logFile() {
         return log;
     }
 
-    /** What it printed. */
+    /** Returns its output so far. */
     public String log() throws IOException {
         return Files.readString(log);
     }
@@ -49,19 +47,19 @@ public final class LabProcess {
         return entry.isAlive();
     }
 
-    /** Whether it lives and does nothing, by {@link Signal#STOP}. */
+    /** Returns whether it is suspended by {@link Signal#STOP}. */
     public boolean isStopped() {
         return pid().flatMap(pid -> ProcessTable.status(pid.intValue()))
                 .filter(status -> status.state() == STOPPED)
                 .isPresent();
     }
 
-    /** Its exit code, 128 and more after a signal; empty while it runs. */
+    /** Returns its exit code, which is 128 or more after a signal; empty while it is running. */
     public Optional<Integer> exitCode() {
         return entry.isAlive() ? Optional.empty() : Optional.of(entry.exitValue());
     }
 
-    /** The program's own number, as this computer counts; empty when it has ended. */
+    /** Returns the program's host PID; empty once it has exited. */
     public Optional<Long> pid() {
         if (!isParent) {
             return entry.isAlive() ? Optional.of(entry.pid()) : Optional.empty();
@@ -69,35 +67,35 @@ public final class LabProcess {
         return entry.children().findFirst().map(ProcessHandle::pid);
     }
 
-    /** Sends a signal to the program alone. */
+    /** Sends a signal to the program only. */
     public void signal(Signal signal) throws IOException {
         signal.send(pid().stream().toList());
         if (signal == Signal.CONT) {
-            // nsenter stops itself when what it started is stopped.
+            // nsenter stops itself when its child is stopped.
             signal.send(List.of(entry.pid()));
         }
     }
 
-    /** Kills the program alone, by SIGKILL, and waits until it is gone. */
+    /** Sends SIGKILL to the program only and waits until it has exited. */
     public void kill() throws IOException {
         signal(Signal.KILL);
         awaitEnd(LIMIT);
     }
 
-    /** Kills the program with all that it has started in its group, and waits until it is gone. */
+    /** Sends SIGKILL to the program's process group and waits until the program has exited. */
     public void killAll() throws IOException {
-        // It leads a session, and so a group, of its own.
+        // As a session leader, it also leads its own process group.
         Signal.KILL.send(pid().stream().map(pid -> -pid).toList());
         awaitEnd(LIMIT);
     }
 
-    /** Asks it to end, and waits until it has. */
+    /** Sends SIGTERM and waits until it has exited. */
     public void stop() throws IOException {
         signal(Signal.TERM);
         awaitEnd(LIMIT);
     }
 
-    /** Asks it to end, and kills it when it has not after this time. */
+    /** Sends SIGTERM, then kills it if it has not exited within the timeout. */
     public void stop(Duration patience) throws IOException {
         signal(Signal.TERM);
         if (!ends(patience)) {
@@ -107,16 +105,16 @@ public final class LabProcess {
 
     private void awaitEnd(Duration patience) throws IOException {
         if (!ends(patience)) {
-            throw new IOException("%s does not end".formatted(log.getFileName()));
+            throw new IOException("%s does not exit".formatted(log.getFileName()));
         }
     }
 
-    /** Waits for its end; whether it came. */
+    /** Waits for it to exit. Returns false on timeout. */
     boolean ends(Duration patience) throws IOException {
         return ends(entry, patience);
     }
 
-    /** Waits for a process to end; whether it has. */
+    /** Waits for a process to exit. Returns false on timeout. */
     static boolean ends(Process process, Duration patience) throws IOException {
         try {
             var _ = process.onExit().get(patience.toMillis(), MILLISECONDS);
@@ -127,7 +125,7 @@ public final class LabProcess {
             throw new IOException(impossible.getCause());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new java.io.InterruptedIOException("stopped while a program was ending");
+            throw new java.io.InterruptedIOException("interrupted while waiting for a program to exit");
         }
     }
 }

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A program that a machine runs by itself. Any thread may drive it. */
+/** A program that a machine starts at boot. Thread-safe. */
 public final class LabService {
-    /** As systemd gives one. */
+    /** Time between SIGTERM and SIGKILL. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
 
     private static final Duration READY_LIMIT = Duration.ofMinutes(2);
@@ -36,12 +36,12 @@ public final class LabService {
         return plan;
     }
 
-    /** The file of all that it ever printed. */
+    /** Returns the file that holds the output of all its runs. */
     public Path logFile() {
         return machine.folder().resolve(plan.name() + ".log");
     }
 
-    /** What runs, or ran last; empty before its first start. */
+    /** Returns the current or last process; empty before the first start. */
     public Optional<LabProcess> process() {
         return Optional.ofNullable(process);
     }
@@ -50,19 +50,15 @@ public final class LabService {
         return process().filter(LabProcess::isAlive).isPresent();
     }
 
-    /** Whether it was started to stay, and has not. */
+    /** Returns whether a long-running service has exited. */
     boolean hasEnded() {
         return !plan.once() && process().isPresent() && !isAlive();
     }
 
-    /**
-     * Starts it; one that does its work and ends is waited for.
-     *
-     * @throws IOException when it runs already, or its work fails
-     */
+    /** Starts the service. Waits for a one-shot service to finish. @throws IOException if it is already running, or a one-shot service fails */
     public synchronized void start() throws IOException {
         if (isAlive()) {
-            throw new IOException("%s/%s runs already".formatted(machine.name(), plan.name()));
+            throw new IOException("%s/%s is already running".formatted(machine.name(), plan.name()));
         }
         LabProcess started = machine.start(List.of("sh", "-c", plan.command()), logFile());
         process = started;
@@ -71,18 +67,14 @@ public final class LabService {
         }
     }
 
-    /** Asks it to end, and kills it where it does not listen. */
+    /** Sends SIGTERM, then SIGKILL if the service does not exit. */
     public void stop() throws IOException {
         if (isAlive()) {
             process().orElseThrow().stop(STOP_LIMIT);
         }
     }
 
-    /**
-     * Waits until it is ready: something answers where its plan says.
-     *
-     * @throws IOException with the end of its log, when it ends or takes longer than two minutes
-     */
+    /** Waits until the service accepts connections on its readiness endpoint. @throws IOException with the end of its log, if it exits or takes longer than two minutes */
     public void awaitReady() throws IOException {
         if (plan.once()) {
             return;
@@ -104,7 +96,7 @@ public final class LabService {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new java.io.InterruptedIOException("stopped while a service was starting");
+            throw new java.io.InterruptedIOException("interrupted while a service was starting");
         }
     }
 

@@ -21,22 +21,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * This computer itself: programs know by a variable which machine they are of, {@link MachineText}
- * says what its addresses and files are.
- */
+/** Sandbox without namespaces. Programs run directly on the host, an environment variable marks the machine they belong to, and {@link MachineText} maps its addresses and files. */
 final class LoopbackHousing implements Housing {
-    /** Each process of a machine has it from its parent. The value is the machine's folder. */
+    /** Inherited by every process of a machine. Its value is the machine's directory. */
     private static final String MARK = "APLOMB_MACHINE";
 
-    /** Programs that would reach beyond the machine; a script of ours has them stay inside. */
+    /** Programs that would see or affect the whole host; a wrapper script confines them to the machine. */
     private static final List<String> OWN_PROGRAMS =
             List.of("hostname", "pkill", "pgrep", "killall");
 
     private static final List<String> FOLDERS =
             List.of("run/lock", "srv", "tmp", "var/lib", "var/log", "usr/local/bin");
 
-    /** Programs that start others while they are killed are caught by a later round. */
+    /** Processes forked during one round of killing are caught by the next. */
     private static final int KILL_ROUNDS = 500;
 
     private static final int PAUSE_MS = 10;
@@ -46,12 +43,10 @@ final class LoopbackHousing implements Housing {
     private final MachineText text;
     private final String address;
 
-    /** Ends what is left when this process dies. */
+    /** Kills the machine's remaining processes if this process dies. */
     private @Nullable Process guard;
 
-    /**
-     * @param folder the machine's, whose {@code root} stands for its {@code /}
-     */
+    /** @param folder the machine's directory, whose {@code root} serves as its {@code /} */
     LoopbackHousing(String name, Path folder, MachineText text, String address) {
         this.name = name;
         this.folder = folder;
@@ -95,7 +90,7 @@ final class LoopbackHousing implements Housing {
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** As each boot finds it. */
+    /** Deletes a directory tree, as a reboot does with /run. */
     private static void empty(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             try (Stream<Path> all = Files.walk(folder)) {
@@ -112,7 +107,8 @@ final class LoopbackHousing implements Housing {
 
     @Override
     public void unplug() {
-        // There is no cable: what it sends ends with its programs, which are killed next.
+        // There is no cable. Traffic stops when the machine's programs are killed, which happens
+        // next.
     }
 
     @Override
@@ -132,7 +128,7 @@ final class LoopbackHousing implements Housing {
             Signal.KILL.send(left);
             pause();
         }
-        throw new IOException(name + " does not end: processes " + processes());
+        throw new IOException(name + " does not stop; remaining processes: " + processes());
     }
 
     private static void pause() throws IOException {
@@ -140,7 +136,7 @@ final class LoopbackHousing implements Housing {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("stopped while a machine was ending");
+            throw new InterruptedIOException("interrupted while a machine was stopping");
         }
     }
 
@@ -170,10 +166,7 @@ final class LoopbackHousing implements Housing {
         return false;
     }
 
-    /**
-     * Those with its mark, and all of their sessions: a program may write over its environment. A
-     * session that somebody else leads, as the terminal of {@code lab exec}, is not the machine's.
-     */
+    /** Returns the marked processes and all members of their sessions, since a program may overwrite its environment. Sessions led by an unmarked process, such as the terminal of {@code lab exec}, are excluded. */
     @Override
     public List<Long> processes() throws IOException {
         List<ProcessStatus> running =

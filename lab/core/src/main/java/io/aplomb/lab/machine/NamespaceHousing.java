@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Namespaces for network, mounts, processes and the machine's name. */
+/** Sandbox made of network, mount, PID, IPC and UTS namespaces. */
 final class NamespaceHousing implements Housing {
     private final String name;
     private final int number;
@@ -29,7 +29,7 @@ final class NamespaceHousing implements Housing {
     private volatile @Nullable NetworkThread inside;
     private volatile long init;
 
-    /** The parameters are those of {@link LabMachine}. */
+    /** See {@link LabMachine} for the parameters. */
     NamespaceHousing(
             String name,
             int number,
@@ -121,7 +121,8 @@ final class NamespaceHousing implements Housing {
             if (first == 0) {
                 running.destroyForcibly();
             } else {
-                // Its parent waits for the first process, which ends when all others have.
+                // The parent waits for init, which exits only after all other processes in the
+                // namespace.
                 Signal.KILL.send(List.of(first));
             }
             LabMachine.awaitEnd(name, running);

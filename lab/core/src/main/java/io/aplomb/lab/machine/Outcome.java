@@ -1,9 +1,4 @@
 package io.aplomb.lab.machine;
 
-/**
- * How a program that was run to its end did.
- *
- * @param exitCode -1 when it took too long and was ended
- * @param output and errors, in the order of their coming
- */
+/** Result of running a program to completion. @param exitCode -1 if it was killed after a timeout @param output standard output and standard error, interleaved */
 public record Outcome(int exitCode, String output) {}

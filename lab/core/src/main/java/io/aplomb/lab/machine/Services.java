@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What a machine runs by itself, in the order of their start. Any thread may use it. */
+/** The services that a machine starts at boot, in start order. Thread-safe. */
 public final class Services {
     private final LabMachine machine;
     private final List<LabService> all = new CopyOnWriteArrayList<>();
@@ -16,21 +16,17 @@ public final class Services {
         this.machine = machine;
     }
 
-    /** Adds one, which the next boot starts. */
+    /** Adds a service, to be started at the next boot. */
     public void add(ServicePlan plan) {
         all.add(new LabService(machine, plan));
     }
 
-    /** All, in the order of their start. */
+    /** Returns all services in start order. */
     public List<LabService> all() {
         return List.copyOf(all);
     }
 
-    /**
-     * One of them.
-     *
-     * @throws IllegalArgumentException with a suggestion, when there is none of that name
-     */
+    /** Returns the named service. @throws IllegalArgumentException with a suggestion, if there is none */
     public LabService named(String name) {
         List<String> names = all.stream().map(each -> each.plan().name()).toList();
         int index = names.indexOf(name);
@@ -51,7 +47,7 @@ public final class Services {
         }
     }
 
-    /** What else has ended, for that may be why a service fails. */
+    /** Describes the other services that have exited, since they may be the cause of the failure. */
     private String ended(LabService failed) throws IOException {
         StringBuilder told = new StringBuilder();
         for (LabService each : all) {
@@ -62,14 +58,14 @@ public final class Services {
         return told.toString();
     }
 
-    /** Waits until each is ready. */
+    /** Waits until every service is ready. */
     public void awaitReady() throws IOException {
         for (LabService service : all) {
             service.awaitReady();
         }
     }
 
-    /** Asks all to end, the last one first, and waits for each. */
+    /** Stops all services in reverse order, waiting for each. */
     public void stopAll() throws IOException {
         for (LabService service : all().reversed()) {
             service.stop();

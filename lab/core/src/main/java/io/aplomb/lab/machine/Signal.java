@@ -4,21 +4,21 @@ import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import java.util.Collection;
 
-/** The signals of signal(7) that a lab sends. */
+/** The signals that a lab sends; see signal(7). */
 public enum Signal {
-    /** Read the configuration again. */
+    /** Reloads the configuration. */
     HUP(1),
-    /** Stop at once, without a word. */
+    /** Kills the process immediately. */
     KILL(9),
-    /** The program's own first one: of keepalived, to write down how all stands. */
+    /** User-defined; keepalived dumps its state. */
     USR1(10),
-    /** The program's own second one: of keepalived, to write down what it counted. */
+    /** User-defined; keepalived dumps its statistics. */
     USR2(12),
-    /** Please end. */
+    /** Requests a graceful shutdown. */
     TERM(15),
-    /** Go on. */
+    /** Resumes a stopped process. */
     CONT(18),
-    /** Do nothing until {@link #CONT}. */
+    /** Suspends the process until {@link #CONT}. */
     STOP(19);
 
     private final int number;
@@ -27,7 +27,7 @@ public enum Signal {
         this.number = number;
     }
 
-    /** Sends it; processes that are gone are passed over. */
+    /** Sends the signal, ignoring processes that no longer exist. */
     void send(Collection<Long> pids) throws SystemCallException {
         for (long pid : pids) {
             boolean _ = Processes.signal((int) pid, number);

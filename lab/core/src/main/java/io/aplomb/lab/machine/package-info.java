@@ -1,4 +1,4 @@
-/** Machines of a lab: namespaces that boot, run services and lose their power. */
+/** The machines of a lab: sandboxes that boot, run services and can lose power. */
 @NullMarked
 package io.aplomb.lab.machine;
 

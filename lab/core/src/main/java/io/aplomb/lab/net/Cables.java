@@ -10,17 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The networks of a lab: a bridge each, all in a namespace of their own, so that no packet can
- * leave. A cable can be pulled, and frames can be lost on the way from one machine to another while
- * those of the other direction arrive (nftables, family bridge). Networks and machines are known by
- * their numbers. Any thread may use it.
- */
+/** The networks of a lab, one bridge each, in a dedicated namespace that no packet can leave. Cables can be unplugged or delayed, and frames can be dropped in one direction between two machines (nftables, bridge family). Networks and machines are identified by number. Thread-safe. */
 public final class Cables implements AutoCloseable {
-    /** A machine's socket on a network; each boot lays a new cable to it. */
+    /** A machine's attachment point on a network. Each boot connects a new veth pair to it. */
     private record Socket(int network, int machine) {}
 
-    /** Frames that are lost: from one socket to another one. */
+    /** A direction in which frames are dropped. */
     private record Loss(Socket from, Socket to) {}
 
     private final Machine bridges;
@@ -31,18 +26,14 @@ public final class Cables implements AutoCloseable {
     private final Map<Socket, SlowWire> slow = new LinkedHashMap<>();
     private int laid;
 
-    /** Whether the filter was ever made; most labs never need it. */
+    /** Whether the nftables table has been created; most labs never need it. */
     private boolean filtering;
 
     private Cables(Machine bridges) {
         this.bridges = bridges;
     }
 
-    /**
-     * Lays so many networks.
-     *
-     * @throws IOException without the rights, or the program {@code ip}
-     */
+    /** Creates the given number of networks. @throws IOException if privileges or the {@code ip} program are missing */
     public static Cables lay(int networks) throws IOException {
         Cables cables = new Cables(Machine.start("cables"));
         try {
@@ -60,14 +51,11 @@ public final class Cables implements AutoCloseable {
         return cables;
     }
 
-    /**
-     * Connects the network namespace of a process, where the interface is called eth0, eth1, ... A
-     * cable that was pulled stays so.
-     */
+    /** Connects a process's network namespace, where the interface is named eth0, eth1 and so on. An unplugged cable stays unplugged. */
     public synchronized void connect(int network, int machine, long pid) throws IOException {
         Socket socket = new Socket(network, machine);
         String port = "p%d-%d-%d".formatted(network, machine, ++laid);
-        // A machine that boots again has the cards it had.
+        // A machine keeps its MAC addresses across reboots.
         String mac = "02:00:00:00:%02x:%02x".formatted(network, machine);
         bridges.ip(
                 List.of(
@@ -84,10 +72,7 @@ public final class Cables implements AutoCloseable {
         lose();
     }
 
-    /**
-     * Has each frame to and from a machine take longer, on a network; a new delay replaces the one
-     * before.
-     */
+    /** Delays every frame to and from a machine on one network, replacing any earlier delay. */
     public synchronized void slow(int network, int machine, Duration delay) throws IOException {
         Socket socket = new Socket(network, machine);
         delays.put(socket, delay);
@@ -97,7 +82,7 @@ public final class Cables implements AutoCloseable {
         }
     }
 
-    /** The cable goes no longer to the bridge, but to a wire between two further interfaces. */
+    /** Detaches the cable from the bridge and routes it through a delay line and a second veth pair. */
     private void putSlowWire(Socket socket, Duration delay) throws IOException {
         String port = port(socket.network(), socket.machine());
         String wire = "w" + port.substring(1);
@@ -111,7 +96,7 @@ public final class Cables implements AutoCloseable {
         lose();
     }
 
-    /** Takes a slow wire out. */
+    /** Removes the delay line, if there is one. */
     private void hurry(Socket socket) throws IOException {
         SlowWire wire = slow.remove(socket);
         if (wire != null) {
@@ -125,13 +110,13 @@ public final class Cables implements AutoCloseable {
         }
     }
 
-    /** The interface by which a machine's frames come into the bridge. */
+    /** Returns the interface through which a machine's frames enter the bridge. */
     private @Nullable String bridgePort(Socket socket) {
         String port = ports.get(socket);
         return port != null && slow.containsKey(socket) ? "bw" + port.substring(1) : port;
     }
 
-    /** Pulls a machine's cable of a network; one that is off boots without it. */
+    /** Unplugs a machine from a network. A machine that is off will boot unplugged. */
     public synchronized void unplug(int network, int machine) throws IOException {
         Socket socket = new Socket(network, machine);
         pulled.add(socket);
@@ -140,17 +125,17 @@ public final class Cables implements AutoCloseable {
         }
     }
 
-    /** Puts it in again. */
+    /** Plugs the cable back in. */
     public synchronized void plug(int network, int machine) throws IOException {
         pulled.remove(new Socket(network, machine));
         bridges.ip("link set %s up".formatted(port(network, machine)));
     }
 
-    /** Takes the cables of a machine that is off away. */
+    /** Removes the cables of a machine that is being powered off. */
     public synchronized void disconnect(int machine) throws IOException {
         for (Socket socket : List.copyOf(ports.keySet())) {
             if (socket.machine() == machine) {
-                // First of all: from now on nothing of it is heard.
+                // Silence the machine before anything else.
                 bridges.ip("link set %s down".formatted(ports.get(socket)));
                 hurry(socket);
                 bridges.ip("link del " + ports.remove(socket));
@@ -166,13 +151,13 @@ public final class Cables implements AutoCloseable {
         return port;
     }
 
-    /** Loses what a machine sends to another one, on a network; the way back stays open. */
+    /** Drops frames from one machine to another on one network. The reverse direction is unaffected. */
     public synchronized void loseFrames(int network, int from, int to) throws IOException {
         losses.add(new Loss(new Socket(network, from), new Socket(network, to)));
         lose();
     }
 
-    /** Puts all cables in again, loses nothing any more, and all are fast. */
+    /** Removes all faults: unplugged cables, dropped frames and delays. */
     public synchronized void heal() throws IOException {
         delays.clear();
         for (Socket socket : List.copyOf(slow.keySet())) {

@@ -8,20 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * A machine of its own as far as the network goes: a network namespace, held by one thread, in
- * which sockets are opened and programs started. It ends with this object, or with this process.
- * Any thread may use it; what it is given is done one after the other.
- *
- * <p>Needs CAP_SYS_ADMIN and CAP_NET_ADMIN, in a user namespace at least, and the program {@code
- * ip}.
- */
+/** A network namespace, held by one thread, in which sockets can be opened and programs started. It disappears when this object is closed or the process exits. Thread-safe; tasks run sequentially. <p>Requires CAP_SYS_ADMIN and CAP_NET_ADMIN, at least in a user namespace, and the {@code ip} program. */
 public final class Machine implements AutoCloseable {
 
     private final String name;
     private final NetworkThread inside;
 
-    /** Gives the namespace a process to be named by; ends when our end of its input does. */
+    /** Provides a PID that identifies the namespace; exits when its standard input closes. */
     private final Process anchor;
 
     private Machine(String name, NetworkThread inside, Process anchor) {
@@ -30,11 +23,7 @@ public final class Machine implements AutoCloseable {
         this.anchor = anchor;
     }
 
-    /**
-     * Starts one with nothing but its loopback interface.
-     *
-     * @throws SystemCallException EPERM without the rights
-     */
+    /** Creates a namespace with only a loopback interface. @throws SystemCallException EPERM if privileges are missing */
     public static Machine start(String name) throws IOException {
         NetworkThread inside =
                 new NetworkThread(
@@ -53,47 +42,34 @@ public final class Machine implements AutoCloseable {
         return name;
     }
 
-    /** The process that {@code ip link set ... netns PID} knows it by. */
+    /** Returns the PID to use in {@code ip link set ... netns PID}. */
     public long anchorPid() {
         return anchor.pid();
     }
 
-    /** Does something inside, and waits for it. */
+    /** Runs a task in the namespace and waits for its result. */
     public <T> T call(Callable<T> work) throws IOException {
         return inside.call(work);
     }
 
-    /** Starts a program inside. */
+    /** Starts a program in the namespace. */
     public Process start(ProcessBuilder program) throws IOException {
         return call(program::start);
     }
 
-    /**
-     * Runs {@code ip} inside.
-     *
-     * @param words separated by single blanks
-     * @throws IOException with what it said, when it fails
-     */
+    /** Runs {@code ip} in the namespace. @param words separated by single spaces @throws IOException with its output, if it fails */
     public void ip(String words) throws IOException {
         List<String> command = new ArrayList<>(List.of("ip"));
         command.addAll(List.of(words.split(" ")));
         run(command, "");
     }
 
-    /**
-     * Has {@code ip} do several things inside, one after the other.
-     *
-     * @throws IOException with what it said, at the first that fails
-     */
+    /** Runs a batch of {@code ip} commands in the namespace. @throws IOException with the output of the first that fails */
     void ip(List<String> lines) throws IOException {
         run(List.of("ip", "-batch", "-"), String.join("\n", lines) + "\n");
     }
 
-    /**
-     * Runs a program inside to its end.
-     *
-     * @throws IOException with what it said, when it fails
-     */
+    /** Runs a program in the namespace to completion. @throws IOException with its output, if it fails */
     void run(List<String> command, String input) throws IOException {
         Process process = start(new ProcessBuilder(command).redirectErrorStream(true));
         try (var toIt = process.outputWriter(StandardCharsets.UTF_8)) {
@@ -114,7 +90,7 @@ public final class Machine implements AutoCloseable {
             return process.waitFor();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("stopped while waiting for " + process.pid());
+            throw new InterruptedIOException("interrupted while waiting for " + process.pid());
         }
     }
 

@@ -8,18 +8,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/**
- * A thread that is in another network than the rest of this process: sockets it opens and programs
- * it starts belong there. Any thread may give it work, which is done one after the other.
- */
+/** A thread in a different network namespace from the rest of the process; the sockets it opens and the programs it starts belong to that namespace. Thread-safe; tasks run sequentially. */
 public final class NetworkThread implements AutoCloseable {
     private final ExecutorService inside;
 
-    /**
-     * Starts it.
-     *
-     * @param enter what brings a thread there
-     */
+    /** Starts the thread. @param enter moves the calling thread into the namespace */
     public NetworkThread(String name, Callable<?> enter) throws IOException {
         inside =
                 Executors.newSingleThreadExecutor(
@@ -32,7 +25,7 @@ public final class NetworkThread implements AutoCloseable {
         }
     }
 
-    /** Does something there, and waits for it. */
+    /** Runs a task on the thread and waits for its result. */
     public <T> T call(Callable<T> work) throws IOException {
         CompletableFuture<T> answer = new CompletableFuture<>();
         inside.execute(

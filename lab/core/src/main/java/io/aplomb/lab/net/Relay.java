@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 
-/** Carries octets between two connections, both ways, until both have ended. Any thread. */
+/** Copies bytes in both directions between two connections. */
 public final class Relay {
     private Relay() {}
 
-    /** Returns when nothing comes any more; whoever opened the connections closes them. */
+    /** Relays until both directions have ended. The caller closes the sockets. */
     public static void carry(Socket client, Socket server) {
         Thread back = Thread.ofVirtual().start(() -> copy(server, client));
         copy(client, server);
@@ -36,7 +36,7 @@ public final class Relay {
         try {
             socket.close();
         } catch (IOException gone) {
-            // It is closed all the same.
+            // The socket is closed regardless.
         }
     }
 }

@@ -14,24 +14,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/**
- * Carries each frame from one interface to another one, and back, some time after it came. Kernels
- * have that as netem, but not all; this works on each (packet(7)).
- */
+/** Forwards frames between two interfaces with a fixed delay, using packet(7) sockets. It replaces netem, which not every kernel provides. */
 final class SlowWire implements AutoCloseable {
     private static final int SOL_PACKET = 263;
     private static final int PACKET_VNET_HDR = 15;
     private static final int PACKET_IGNORE_OUTGOING = 23;
     private static final int ETH_P_ALL = 3;
 
-    /**
-     * Frames under way in one direction; later ones are lost, as in a switch whose buffer is full.
-     */
+    /** Queue limit per direction; further frames are dropped, as by a switch with a full buffer. */
     private static final int QUEUE_FRAMES = 4_096;
 
     private record Late(byte[] frame, long dueNs) {}
 
-    /** One end: what comes in there waits in its queue. */
+    /** One interface, with the queue of frames received on it. */
     private record End(RawSocket socket, byte[] address, Queue<Late> waiting) {}
 
     private final End left;
@@ -49,11 +44,7 @@ final class SlowWire implements AutoCloseable {
         this.carrier = Thread.ofPlatform().daemon().name("slow-wire").unstarted(this::carry);
     }
 
-    /**
-     * Starts carrying. The calling thread is in the network of both interfaces.
-     *
-     * @throws SystemCallException EPERM without CAP_NET_RAW
-     */
+    /** Starts forwarding. The calling thread must be in the namespace of both interfaces. @throws SystemCallException EPERM without CAP_NET_RAW */
     static SlowWire between(String left, String right, Duration delay) throws IOException {
         End one = open(left);
         SlowWire wire = new SlowWire(one, open(right), delay, Poller.open());
@@ -67,7 +58,7 @@ final class SlowWire implements AutoCloseable {
             index = Check.present(network.link(name).orElse(null), name).index();
         }
         RawSocket socket = RawSocket.open(SocketAddresses.AF_PACKET, RawSocket.SOCK_RAW, 0);
-        // What the kernel left for a card to do, checksums and segments, goes along with a frame.
+        // Preserve the checksum and segmentation offload information of each frame.
         socket.option(SOL_PACKET, PACKET_VNET_HDR, 1);
         socket.option(SOL_PACKET, PACKET_IGNORE_OUTGOING, 1);
         socket.bind(SocketAddresses.packet(index, ETH_P_ALL, new byte[0]));
@@ -85,7 +76,7 @@ final class SlowWire implements AutoCloseable {
                 give(left, right);
                 give(right, left);
             } catch (SystemCallException down) {
-                // A cable that is out: what was on it is lost.
+                // The link is down, so frames in transit are lost.
                 left.waiting().clear();
                 right.waiting().clear();
             }
@@ -95,7 +86,7 @@ final class SlowWire implements AutoCloseable {
         poller.close();
     }
 
-    /** Until the next frame is due; negative for no end. */
+    /** Returns the time until the next frame is due, or -1 if none is queued. */
     private long waitNs() {
         long soonest = Long.MAX_VALUE;
         for (End end : List.of(left, right)) {

@@ -1,4 +1,4 @@
-/** Machines with networks of their own on one machine: namespaces, and cables between them. */
+/** Virtual networks on one host: network namespaces and the bridges and cables between them. */
 @NullMarked
 package io.aplomb.lab.net;
 

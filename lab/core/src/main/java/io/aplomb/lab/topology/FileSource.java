@@ -9,23 +9,19 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 
-/** Where a placed file comes from. */
+/** The source of a file that is installed on a machine. */
 public sealed interface FileSource {
 
-    /** Written in the topology itself. */
+    /** Text given inline in the topology. */
     record Text(String text) implements FileSource {}
 
-    /** On this computer; a folder stands for all that is in it. */
+    /** A file or directory tree on the host. */
     record Disk(Path path) implements FileSource {}
 
-    /** Shipped with this program, by its name for {@link Class#getResourceAsStream}. */
+    /** A bundled resource, named as for {@link Class#getResourceAsStream}. */
     record Resource(String name) implements FileSource {}
 
-    /**
-     * Writes it there, with all folders above it. What begins with {@code #!} may be executed.
-     *
-     * @throws IOException when the source is gone or the target cannot be written
-     */
+    /** Copies the source to the target, creating parent directories. A file that starts with {@code #!} is made executable. @throws IOException if the source is missing or the target cannot be written */
     default void copyTo(Path target) throws IOException {
         Files.createDirectories(target.toAbsolutePath().getParent());
         switch (this) {
@@ -34,7 +30,7 @@ public sealed interface FileSource {
             case Resource(String name) -> {
                 try (InputStream in = FileSource.class.getResourceAsStream(name)) {
                     if (in == null) {
-                        throw new IOException("this program has no file " + name);
+                        throw new IOException("missing bundled file " + name);
                     }
                     long _ = Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
                 }

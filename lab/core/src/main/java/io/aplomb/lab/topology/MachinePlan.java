@@ -7,14 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * A machine of a lab, before it is there.
- *
- * @param about its role, for people; may be empty
- * @param addresses by the name of the network
- * @param aplombAs further names under which the machine has this program, as {@code haproxy}
- * @param services in the order of their start
- */
+/** The definition of a lab machine. @param about a description of its role; may be empty @param addresses its addresses by network name @param aplombAs additional command names under which Aplomb is installed, such as {@code haproxy} @param services its services in start order */
 public record MachinePlan(
         String name,
         String about,
@@ -24,7 +17,6 @@ public record MachinePlan(
         List<ServicePlan> services,
         List<PublishedPort> published) {
 
-    /** Copies what it is given, in its order. */
     public MachinePlan {
         addresses = new LinkedHashMap<>(addresses);
         files = List.copyOf(files);
@@ -33,14 +25,14 @@ public record MachinePlan(
         published = List.copyOf(published);
     }
 
-    /** One that has addresses and services, and nothing else. */
+    /** Returns a plan with only addresses and services. */
     public static MachinePlan of(
             String name, Map<String, IpAddress> addresses, ServicePlan... services) {
         return new MachinePlan(
                 name, "", addresses, List.of(), List.of(), List.of(services), List.of());
     }
 
-    /** The same with those services only. */
+    /** Returns a copy with only the matching services. */
     public MachinePlan withServices(Predicate<ServicePlan> wanted) {
         return new MachinePlan(
                 name,
@@ -52,11 +44,7 @@ public record MachinePlan(
                 published);
     }
 
-    /**
-     * Where something listens.
-     *
-     * @param address empty for the machine's own first one
-     */
+    /** A listening address and port. @param address empty for the machine's first address */
     public record Endpoint(Optional<IpAddress> address, int port) {
 
         @Override
@@ -65,45 +53,29 @@ public record MachinePlan(
         }
     }
 
-    /**
-     * A program that runs on the machine.
-     *
-     * @param command for {@code sh -c}
-     * @param once it does its work and ends, before the next one starts
-     * @param ready what answers when it is ready; empty when it is as soon as it runs
-     * @param runs in which labs
-     */
+    /** The definition of a service. @param command the command for {@code sh -c} @param once whether it runs to completion before the next service starts @param ready the endpoint that accepts connections once it is ready; empty if it is ready as soon as it runs @param runs the kinds of lab in which it runs */
     public record ServicePlan(
             String name, String command, boolean once, Optional<Endpoint> ready, Runs runs) {
 
-        /** One of every lab. */
+        /** Creates a service that runs in every kind of lab. */
         public ServicePlan(String name, String command, boolean once, Optional<Endpoint> ready) {
             this(name, command, once, ready, Runs.EVERYWHERE);
         }
     }
 
-    /** In which labs a service runs. */
+    /** The kinds of lab in which a service runs. */
     public enum Runs {
-        /** In all. */
+        /** All labs. */
         EVERYWHERE,
-        /** Where machines have networks of their own; left out, and told, elsewhere. */
+        /** Only labs with real networks; other labs report the service as left out. */
         ON_NETWORKS,
-        /** Where they are on loopback addresses: in the place of another one. */
+        /** Only loopback labs, as a substitute for another service. */
         ON_LOOPBACK
     }
 
-    /**
-     * A port of 127.0.0.1 behind which the lab is reached from outside.
-     *
-     * @param target as this machine reaches it
-     * @param tls for browsers
-     */
+    /** A port on the host's 127.0.0.1 that is forwarded into the lab. @param target the destination, as seen from this machine @param tls whether browsers must use HTTPS */
     public record PublishedPort(int port, Endpoint target, boolean tls) {}
 
-    /**
-     * A file that the machine has.
-     *
-     * @param path on the machine
-     */
+    /** A file to install on the machine. @param path its path on the machine */
     public record PlacedFile(String path, FileSource source) {}
 }

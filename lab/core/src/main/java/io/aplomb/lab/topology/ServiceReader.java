@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** Reads what a machine runs, and how it is reached. */
+/** Parser for the services and published ports of a machine in a topology file. */
 final class ServiceReader {
     private static final int MAX_PORT = 65_535;
     private static final int HTTPS = 443;
@@ -48,7 +48,7 @@ final class ServiceReader {
         Entry ready = fields.get("ready");
         Entry run = fields.get("run");
         if (run == null) {
-            yaml.error(entry.key(), "a service needs 'run'", "write: run: command and its words");
+            yaml.error(entry.key(), "a service needs 'run'", "write: run: command and its arguments");
         }
         return new ServicePlan(
                 entry.name(),
@@ -65,7 +65,7 @@ final class ServiceReader {
             case String other -> {
                 yaml.error(
                         node,
-                        "'%s' is no kind of lab".formatted(other),
+                        "'%s' is not a kind of lab".formatted(other),
                         "write networks or loopback");
                 yield Runs.EVERYWHERE;
             }
@@ -102,7 +102,7 @@ final class ServiceReader {
         }
         IpAddress address = IpAddress.parse(text.substring(0, colon));
         if (address == null) {
-            yaml.error(node, "'%s' is no port".formatted(text), "write 80 or 10.5.1.110:80");
+            yaml.error(node, "'%s' is not a port".formatted(text), "write 80 or 10.5.1.110:80");
             return Optional.empty();
         }
         return port.map(number -> new Endpoint(Optional.of(address), number));
@@ -115,7 +115,7 @@ final class ServiceReader {
                 return Optional.of(port);
             }
         }
-        yaml.error(at, "'%s' is no port".formatted(text), "write a number from 1 to 65535");
+        yaml.error(at, "'%s' is not a port".formatted(text), "write a number from 1 to 65535");
         return Optional.empty();
     }
 }

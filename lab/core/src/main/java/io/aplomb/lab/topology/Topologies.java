@@ -14,16 +14,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds topologies: those shipped with this program by their names, others by their files. */
+/** Loads topologies: bundled ones by name, others from files. */
 public final class Topologies {
-    /** The names that need no file. */
+    /** The names of the bundled topologies. */
     public static final List<String> SHIPPED = List.of("tp5", "module16", "progres");
 
     private static final String FILE = "topology.yaml";
 
     private Topologies() {}
 
-    /** A topology that cannot be used; the message has each finding with its place. */
+    /** Signals an invalid topology. The message lists every error with its position. */
     public static final class InvalidTopology extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -32,12 +32,7 @@ public final class Topologies {
         }
     }
 
-    /**
-     * Reads a topology.
-     *
-     * @param word the name of a shipped one, or a file
-     * @throws InvalidTopology with all that is wrong
-     */
+    /** Loads a topology. @param word the name of a bundled topology, or a file path @throws InvalidTopology with all errors found */
     public static Topology load(String word) throws IOException {
         if (SHIPPED.contains(word)) {
             return shipped(word);
@@ -61,7 +56,7 @@ public final class Topologies {
                                 .map(FileSource.Disk::new));
     }
 
-    /** What a lab is called whose file is called so. */
+    /** Derives a lab name from a file name. */
     private static String nameOf(Path file) {
         String whole = file.getFileName().toString().toLowerCase(Locale.ROOT);
         int dot = whole.indexOf('.');
@@ -73,7 +68,7 @@ public final class Topologies {
         String folder = name + "/";
         try (InputStream in = Topologies.class.getResourceAsStream(folder + FILE)) {
             if (in == null) {
-                throw new IOException("this program has no topology " + name);
+                throw new IOException("missing bundled topology " + name);
             }
             return read(
                     name + "/" + FILE,
@@ -85,11 +80,7 @@ public final class Topologies {
         }
     }
 
-    /**
-     * Reads a topology's text.
-     *
-     * @param beside finds the files that it names
-     */
+    /** Parses a topology. @param beside resolves the files that it refers to */
     static Topology read(
             String file, String name, String text, Function<String, Optional<FileSource>> beside)
             throws InvalidTopology {

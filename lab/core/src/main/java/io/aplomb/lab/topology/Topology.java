@@ -8,16 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/**
- * What a lab is made of. docs/lab.md describes the file.
- *
- * @param name of the lab, where nobody gives it another one
- * @param about one line for people; may be empty
- * @param domain behind each machine's name in the machines' {@code /etc/hosts}; may be empty
- * @param networks by name, in the order of their interfaces: eth0, eth1 and so on
- * @param hosts further names that all machines know, of virtual addresses for instance
- * @param leftOut what the platform has and this lab does not
- */
+/** The definition of a lab; docs/lab.md describes the file format. @param name the default name of the lab @param about a one-line description; may be empty @param domain the suffix of the machine names in {@code /etc/hosts}; may be empty @param networks the networks by name, in interface order: eth0, eth1 and so on @param hosts additional host names known to all machines, such as those of virtual IPs @param leftOut the parts of the real platform that this lab omits */
 public record Topology(
         String name,
         String about,
@@ -27,7 +18,6 @@ public record Topology(
         Map<String, IpAddress> hosts,
         List<LeftOut> leftOut) {
 
-    /** Copies what it is given, in its order. */
     public Topology {
         networks = new LinkedHashMap<>(networks);
         machines = List.copyOf(machines);
@@ -35,12 +25,12 @@ public record Topology(
         leftOut = List.copyOf(leftOut);
     }
 
-    /** Whether a lab or a machine may be called so. */
+    /** Returns whether the text is a valid lab or machine name. */
     public static boolean isName(String text) {
         return TopologyReader.NAME.matcher(text).matches();
     }
 
-    /** The same with those services only. */
+    /** Returns a copy with only the matching services. */
     public Topology withServices(Predicate<ServicePlan> wanted) {
         return new Topology(
                 name,
@@ -52,10 +42,10 @@ public record Topology(
                 leftOut);
     }
 
-    /** A part that is not there, and why: told to whoever asks how the lab stands. */
+    /** An omitted part and the reason, shown in the lab's status. */
     public record LeftOut(String part, String reason) {}
 
-    /** The {@code /etc/hosts} of all machines. */
+    /** Returns the {@code /etc/hosts} content for all machines. */
     public String hostsFile() {
         StringBuilder file = new StringBuilder("127.0.0.1 localhost\n::1 localhost\n");
         for (MachinePlan machine : machines) {

@@ -17,17 +17,17 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
-/** Reads a topology file. For one thread; one use. */
+/** Parser for a topology file. Single-use and not thread-safe. */
 final class TopologyReader {
     private static final List<String> FIELDS =
             List.of("about", "domain", "networks", "machines", "hosts", "left-out");
     private static final List<String> MACHINE_FIELDS =
             List.of("about", "addresses", "files", "aplomb-as", "services", "publish");
 
-    /** Names of machines and labs are host names, folders and words of the command line. */
+    /** Machine and lab names are used as host names, directory names and command arguments. */
     static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
 
-    /** What a machine has for its own; all else it shares with this computer. */
+    /** The paths that are private to a machine; everything else is shared with the host. */
     private static final Pattern PLACE = Pattern.compile("/(etc|opt|srv|usr|var)/.+");
 
     private final YamlText yaml;
@@ -36,10 +36,7 @@ final class TopologyReader {
     private final Map<String, IpNetwork> networks = new LinkedHashMap<>();
     private final Map<IpAddress, String> owners = new HashMap<>();
 
-    /**
-     * @param file as findings name it
-     * @param beside finds the files that the topology names
-     */
+    /** @param file the file name to use in diagnostics @param beside resolves the files that the topology refers to */
     TopologyReader(
             String file, Function<String, Optional<FileSource>> beside, Diagnostics findings) {
         this.yaml = new YamlText(file, findings);
@@ -47,7 +44,7 @@ final class TopologyReader {
         this.beside = beside;
     }
 
-    /** Reads it; what is wrong is in the findings, and only a text without errors counts. */
+    /** Parses the text and reports errors to the diagnostics. The result is valid only if there are none. */
     Optional<Topology> read(String name, String text) {
         return yaml.parse(text).map(root -> topology(name, root));
     }
@@ -111,7 +108,7 @@ final class TopologyReader {
             if (network == null || network.address().v6()) {
                 yaml.error(
                         entry.value(),
-                        "'%s' is no IPv4 network".formatted(text),
+                        "'%s' is not an IPv4 network".formatted(text),
                         "write an address and its prefix length, as 10.5.1.0/24");
             } else {
                 networks.put(entry.name(), network);
@@ -123,7 +120,7 @@ final class TopologyReader {
         String text = yaml.text(node, "an address");
         IpAddress address = IpAddress.parse(text);
         if (address == null) {
-            yaml.error(node, "'%s' is no address".formatted(text), "write it as 10.5.1.11");
+            yaml.error(node, "'%s' is not an address".formatted(text), "write it as 10.5.1.11");
         }
         return Optional.ofNullable(address);
     }
@@ -186,7 +183,7 @@ final class TopologyReader {
         }
         String owner = owners.putIfAbsent(address.get(), machine);
         if (owner != null) {
-            yaml.error(entry.value(), "%s is %s's already".formatted(address.get(), owner));
+            yaml.error(entry.value(), "%s is already assigned to %s".formatted(address.get(), owner));
         }
         addresses.put(entry.name(), address.get());
     }
@@ -195,8 +192,8 @@ final class TopologyReader {
         if (!PLACE.matcher(entry.name()).matches() || entry.name().contains("..")) {
             yaml.error(
                     entry.key(),
-                    "'%s' is no place for a file of a machine".formatted(entry.name()),
-                    "write a whole path under /etc, /opt, /srv, /usr or /var");
+                    "'%s' is not an allowed path for a machine's file".formatted(entry.name()),
+                    "write an absolute path under /etc, /opt, /srv, /usr or /var");
             return Optional.empty();
         }
         if (!(entry.value() instanceof ScalarNode)) {
@@ -215,7 +212,7 @@ final class TopologyReader {
             yaml.error(
                     entry.value(),
                     "there is no file '%s'".formatted(name),
-                    "it is looked for beside the topology file; {text: ...} gives it here");
+                    "paths are relative to the topology file; use {text: ...} for inline content");
         }
         return source.map(found -> new PlacedFile(entry.name(), found));
     }

@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** A YAML text, read value by value; what is wrong is noted with its place and reading goes on. */
+/** Typed access to a YAML document. Errors are recorded with their position, and parsing continues. */
 final class YamlText {
     private final String file;
     private final Diagnostics findings;
@@ -30,14 +30,14 @@ final class YamlText {
         this.findings = findings;
     }
 
-    /** The value that the text is; empty when it is no YAML or says nothing. */
+    /** Returns the root node; empty if the text is empty or not valid YAML. */
     Optional<Node> parse(String text) {
         findings.source(file, text.lines().toList());
         LoadSettings settings = LoadSettings.builder().setLabel(file).build();
         try {
             Optional<Node> root = new Compose(settings).composeString(text);
             if (root.isEmpty()) {
-                findings.error(SourcePosition.ofFile(file), 0, "the file says nothing");
+                findings.error(SourcePosition.ofFile(file), 0, "the file is empty");
             }
             return root;
         } catch (MarkedYamlEngineException wrong) {
@@ -63,7 +63,7 @@ final class YamlText {
         findings.error(position(at.getStartMark()), width(at), message, suggestion);
     }
 
-    /** An error about a word that is none of the known ones. */
+    /** Reports an unknown name, with a suggestion from the known ones. */
     void unknown(Node at, String message, String word, Collection<String> known) {
         error(at, message, Suggestions.advice(word, known));
     }
@@ -74,32 +74,32 @@ final class YamlText {
                 : 1;
     }
 
-    /** A name and what it stands for. */
+    /** A key and value of a mapping. */
     record Entry(ScalarNode key, Node value) {
         String name() {
             return key.getValue();
         }
     }
 
-    /** The entries of a map, in their order, each name once. */
+    /** Returns the entries of a mapping in order, reporting duplicate keys. */
     Map<String, Entry> entries(Node node, String what) {
         Map<String, Entry> result = new LinkedHashMap<>();
         if (!(node instanceof MappingNode map)) {
-            error(node, what + " is a map of names and values", "write: name: value");
+            error(node, what + " must be a map of names and values", "write: name: value");
             return result;
         }
         for (NodeTuple tuple : map.getValue()) {
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                error(tuple.getKeyNode(), "a name is one word");
+                error(tuple.getKeyNode(), "a name must be a scalar");
             } else if (result.putIfAbsent(key.getValue(), new Entry(key, tuple.getValueNode()))
                     != null) {
-                error(key, "'" + key.getValue() + "' is there twice", "leave one of them out");
+                error(key, "'" + key.getValue() + "' appears twice", "remove one of them");
             }
         }
         return result;
     }
 
-    /** The entries of a map that may have these names only. */
+    /** Returns the entries of a mapping, reporting keys that are not among the known ones. */
     Map<String, Entry> fields(Node node, String what, List<String> known) {
         Map<String, Entry> result = entries(node, what);
         for (Entry entry : result.values()) {
@@ -114,16 +114,16 @@ final class YamlText {
         return result;
     }
 
-    /** One value as it is written; empty text for none. */
+    /** Returns a scalar as written, or an empty string if the node is not a scalar. */
     String text(Node node, String what) {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
-        error(node, what + " is one value");
+        error(node, what + " must be a single value");
         return "";
     }
 
-    /** A list's values, or the one value that stands for a list of one. */
+    /** Returns the items of a sequence. Any other node counts as a sequence of one. */
     List<Node> list(Node node) {
         return node instanceof SequenceNode list ? list.getValue() : List.of(node);
     }

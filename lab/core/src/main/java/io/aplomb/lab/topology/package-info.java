@@ -1,4 +1,4 @@
-/** What a lab is made of: machines, networks, files and services, read from a topology file. */
+/** Lab topologies: the machines, networks, files and services read from a topology file. */
 @NullMarked
 package io.aplomb.lab.topology;
 

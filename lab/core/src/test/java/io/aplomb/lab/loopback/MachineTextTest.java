@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class MachineTextTest {
     private static final Path ROOT = Path.of("/lab/rp1/root");
 
-    /** On rp1 of TP5, whose own address is 10.5.1.111. */
+    /** Returns the rewriter for rp1 of TP5, whose address is 10.5.1.111. */
     private static String text(String written, int lowestPort) throws IOException {
         Topology topology = Topologies.load("tp5");
         IpNetwork lan = Objects.requireNonNull(topology.networks().get("lan"));

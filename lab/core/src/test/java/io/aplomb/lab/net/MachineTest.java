@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Machines that hear each other, and nobody else. */
+/** Tests the isolation of network namespaces. */
 @Timeout(120)
 final class MachineTest {
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a topology file may say, and what is said about one that is wrong. */
+/** Tests the parsing of topology files and its error messages. */
 final class TopologiesTest {
     @TempDir private Path folder;
 
@@ -96,9 +96,9 @@ final class TopologiesTest {
                 .hasMessageContaining("did you mean 'addresses'?")
                 .hasMessageContaining(":6:17: error: there is no network 'lna'")
                 .hasMessageContaining(":8:22: error: 10.5.2.13 is not in the network 'lan'")
-                .hasMessageContaining(":9:13: error: '/tmp/x' is no place for a file")
+                .hasMessageContaining(":9:13: error: '/tmp/x' is not an allowed path for a machine's file")
                 .hasMessageContaining(":9:40: error: there is no file 'missing'")
-                .hasMessageContaining(":10:37: error: 'http' is no port");
+                .hasMessageContaining(":10:37: error: 'http' is not a port");
     }
 
     @Test
@@ -112,7 +112,7 @@ final class TopologiesTest {
                                           a: {addresses: {lan: 10.5.1.1}}
                                           b: {addresses: {lan: 10.5.1.1}}
                                         """))
-                .hasMessageContaining(":4:24: error: 10.5.1.1 is a's already");
+                .hasMessageContaining(":4:24: error: 10.5.1.1 is already assigned to a");
     }
 
     @Test
@@ -121,7 +121,7 @@ final class TopologiesTest {
                 .isInstanceOf(InvalidTopology.class)
                 .hasMessageContaining("My Lab.yaml:2:")
                 .hasMessageContaining("not YAML");
-        assertThatThrownBy(() -> load("")).hasMessageContaining("the file says nothing");
+        assertThatThrownBy(() -> load("")).hasMessageContaining("the file is empty");
     }
 
     @Test

@@ -15,17 +15,17 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb lab ...}, and the process that keeps a lab. */
+/** The {@code aplomb lab} command and the entry point of a lab's supervisor process. */
 public final class LabCommand {
     public static final String NAME = "lab";
 
-    /** Not for people: FOLDER GROUND TOPOLOGY. */
+    /** The internal supervisor command. Arguments: DIRECTORY MODE TOPOLOGY. */
     public static final String SUPERVISOR = "lab-supervisor";
 
     private static final int OK = 0;
     private static final int FAILED = 1;
 
-    /** Set by the launcher: where it is itself. */
+    /** System property that the launcher sets to its own path. */
     private static final String LAUNCHER = "aplomb.program";
 
     private final Map<String, String> environment;
@@ -38,12 +38,12 @@ public final class LabCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         return LabSpec.lab();
     }
 
-    /** Of the process in the background. */
+    /** Returns the syntax of the supervisor command. */
     public static CommandSpec supervisorSpec() {
         CommandSpec command = CommandSpec.create().name(SUPERVISOR);
         command.usageMessage().hidden(true);
@@ -53,19 +53,19 @@ public final class LabCommand {
                         .arity("3")
                         .type(List.class)
                         .auxiliaryTypes(String.class)
-                        .paramLabel("FOLDER GROUND TOPOLOGY")
+                        .paramLabel("DIRECTORY MODE TOPOLOGY")
                         .build());
         return command;
     }
 
-    /** Keeps a lab until it is told to end. */
+    /** Runs a lab until it is asked to stop. */
     public int supervise(ParseResult command) {
         List<String> words = command.matchedPositionalValue(0, List.of());
         return new LabSupervisor(Path.of(words.get(0)), Ground.valueOf(words.get(1)), out)
                 .run(words.get(2), Path.of(System.getProperty(LAUNCHER, "aplomb")));
     }
 
-    /** Does what the words after {@code lab} say. */
+    /** Runs the subcommand after {@code lab}. */
     public int run(ParseResult lab) {
         if (!lab.hasSubcommand()) {
             throw new ParameterException(
@@ -93,7 +93,7 @@ public final class LabCommand {
                                     command.hasMatchedOption(LabSpec.LOOPBACK));
             case "down" -> down(labs, which(labs, words.isEmpty() ? "" : words.getFirst()));
             case "status" -> status(labs, words, command.hasMatchedOption(LabSpec.JSON));
-            default -> order(labs.folder(which(labs, lab(command))), command, words);
+            default -> runOnLab(labs.folder(which(labs, lab(command))), command, words);
         };
     }
 
@@ -101,7 +101,7 @@ public final class LabCommand {
         return command.matchedOptionValue(LabSpec.LAB, "");
     }
 
-    private int order(Path folder, ParseResult command, List<String> words) throws IOException {
+    private int runOnLab(Path folder, ParseResult command, List<String> words) throws IOException {
         String order = command.commandSpec().name();
         return switch (order) {
             case "exec" -> exec(folder, words);
@@ -176,7 +176,7 @@ public final class LabCommand {
         return answer.exitCode();
     }
 
-    /** The lab that is meant: the one named, or the only one. */
+    /** Returns the named lab, or the only running one if none is named. */
     private static String which(LabFolders labs, String named) throws IOException {
         List<String> up = labs.up();
         if (up.isEmpty()) {
@@ -193,7 +193,7 @@ public final class LabCommand {
         return named.isEmpty() ? up.getFirst() : named;
     }
 
-    /** Becomes the program, so that terminal, signals and exit code are its own. */
+    /** Replaces this process with the program, which thereby owns the terminal, signals and exit code. */
     private int exec(Path folder, List<String> words) throws IOException {
         List<String> order = order("enter", words);
         if (words.size() == 1) {

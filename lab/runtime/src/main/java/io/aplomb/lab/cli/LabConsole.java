@@ -16,13 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A console for the machines of a lab, in the process that keeps it. */
+/** A web console for the machines of a lab, served by its supervisor process. */
 public final class LabConsole implements Closeable {
 
-    /** Beside the platform's statistics page. */
+    /** Next to the port of the platform's statistics page. */
     private static final int PORT = 8405;
 
-    /** Empty where no machine has a daemon that could be asked. */
+    /** Empty if no machine runs a daemon to query. */
     private final Optional<Console> console;
 
     private final List<String> told;
@@ -32,11 +32,7 @@ public final class LabConsole implements Closeable {
         this.told = told;
     }
 
-    /**
-     * Serves from now on, when there is a machine that lets a console in.
-     *
-     * @param folder of the lab; all of the console goes with it
-     */
+    /** Starts the console if any machine runs a daemon. @param folder the lab's directory, which also holds the console's files */
     public static LabConsole open(Lab lab, Path folder) throws IOException {
         if (!lab.hasNetworks() || running(lab).stream().noneMatch(SeenMachine::hasDaemon)) {
             return new LabConsole(Optional.empty(), List.of());
@@ -53,7 +49,7 @@ public final class LabConsole implements Closeable {
         return new LabConsole(
                 Optional.of(console),
                 List.of(
-                        "http://127.0.0.1:%d/ is the console; its token, while this lasts: %s"
+                        "http://127.0.0.1:%d/ is the console; its token for this run: %s"
                                 .formatted(console.address().getPort(), token)));
     }
 
@@ -75,7 +71,7 @@ public final class LabConsole implements Closeable {
                 .toList();
     }
 
-    /** A line for people, where there is a console: where it is, and what opens it. */
+    /** Returns a line with the console's URL and token; empty if there is no console. */
     public List<String> told() {
         return told;
     }

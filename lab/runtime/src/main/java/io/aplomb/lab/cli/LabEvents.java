@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Where the processes of a lab write down what happens. */
+/** Locates the event directories of a lab. */
 public final class LabEvents {
     private static final String OF_MACHINE = "root/var/lib/aplomb/events";
 
     private LabEvents() {}
 
-    /** Where it is written what was done to a lab on purpose. */
+    /** Returns the directory in which the supervisor records injected faults. */
     public static Path ofKeeper(Path lab) {
         return lab.resolve("events");
     }
 
-    /** The folders that there are for a lab. */
+    /** Returns the existing event directories of a lab. */
     public static List<Path> places(Path lab) throws IOException {
         List<Path> places = new ArrayList<>(List.of(ofKeeper(lab)));
         try (Stream<Path> machines = Files.list(lab)) {
@@ -28,7 +28,7 @@ public final class LabEvents {
         return places.stream().filter(Files::isDirectory).toList();
     }
 
-    /** The same for each lab of this user that is up. */
+    /** Returns the event directories of each running lab of this user. */
     public static List<List<Path>> ofLabsUp(Map<String, String> environment) throws IOException {
         LabFolders labs = LabFolders.of(environment);
         List<List<Path>> all = new ArrayList<>();

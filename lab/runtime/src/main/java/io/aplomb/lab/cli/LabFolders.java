@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Where the labs of a user are: a folder for each, with a socket at which it takes orders. */
+/** The directories of a user's labs, each with a control socket. */
 final class LabFolders {
-    /** In the environment: another place than the usual one. */
+    /** The environment variable that overrides the default location. */
     private static final String PLACE = "APLOMB_LABS";
 
     private static final String SOCKET = "control";
@@ -25,11 +25,7 @@ final class LabFolders {
         this.root = root;
     }
 
-    /**
-     * Those of this user; there may be none yet.
-     *
-     * @throws IOException when somebody else has made the folder
-     */
+    /** Returns this user's labs. The directory need not exist yet. @throws IOException if it belongs to another user */
     static LabFolders of(Map<String, String> environment) throws IOException {
         int user = Processes.getuid();
         Path root =
@@ -41,12 +37,12 @@ final class LabFolders {
             return new LabFolders(root);
         }
         if (!Integer.valueOf(user).equals(Files.getAttribute(root, "unix:uid"))) {
-            throw new IOException(root + " is another user's; name a place of yours in " + PLACE);
+            throw new IOException(root + " belongs to another user; set a directory of your own in " + PLACE);
         }
         return new LabFolders(root.toRealPath());
     }
 
-    /** The same, with room for one more. */
+    /** Creates the parent directory if necessary. */
     LabFolders made() throws IOException {
         Files.createDirectories(
                 root,
@@ -62,7 +58,7 @@ final class LabFolders {
         return folder.resolve(SOCKET);
     }
 
-    /** Whether a lab takes orders. */
+    /** Returns whether a lab's control socket accepts connections. */
     boolean isUp(String lab) {
         try (SocketChannel _ =
                 SocketChannel.open(UnixDomainSocketAddress.of(socket(folder(lab))))) {
@@ -72,7 +68,7 @@ final class LabFolders {
         }
     }
 
-    /** The names of all labs that are up. */
+    /** Returns the names of all running labs. */
     List<String> up() throws IOException {
         if (!Files.exists(root)) {
             return List.of();

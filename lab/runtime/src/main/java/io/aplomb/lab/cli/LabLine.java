@@ -11,23 +11,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * How a lab is spoken to: the words of an order, each ended by a zero; then the exit code in a
- * line, and text for people.
- */
+/** Client and server of a lab's control protocol. A request is a list of NUL-terminated arguments; the reply is the exit code on one line, followed by a message. */
 final class LabLine {
     private static final int ORDER_LIMIT_BYTES = 64 << 10;
 
     private LabLine() {}
 
-    /**
-     * What came of an order.
-     *
-     * @param text without a newline at its end
-     */
+    /** The reply to a request. @param text the message, without a trailing newline */
     record Answer(int exitCode, String text) {}
 
-    /** Gives an order and waits for the answer. */
+    /** Sends a request and waits for the reply. */
     static Answer ask(Path socket, List<String> words) throws IOException {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             var out = Channels.newOutputStream(channel);
@@ -46,7 +39,7 @@ final class LabLine {
         }
     }
 
-    /** Takes orders at a new socket; closing it ends that. */
+    /** Serves requests on a new socket until the returned channel is closed. */
     static ServerSocketChannel serve(Path socket, Function<List<String>, Answer> orders)
             throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -62,7 +55,7 @@ final class LabLine {
                 SocketChannel channel = listener.accept();
                 Thread _ = Thread.ofVirtual().start(() -> answer(channel, orders));
             } catch (IOException closed) {
-                // The lab ends, or whoever asked has gone.
+                // The lab is shutting down, or the client has disconnected.
             }
         }
     }
@@ -81,7 +74,7 @@ final class LabLine {
                                         .getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException gone) {
-            // Whoever asked did not wait.
+            // The client did not wait for the reply.
         }
     }
 }

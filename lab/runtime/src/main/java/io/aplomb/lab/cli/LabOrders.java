@@ -17,7 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Does with a lab what its user says, and tells it in a line. Any thread. */
+/** Executes control requests on a running lab and describes the results. Thread-safe. */
 final class LabOrders {
     private static final Answer DONE = new Answer(0, "");
     private static final Pattern DELAY = Pattern.compile("([0-9]{1,5})(ms|s)");
@@ -28,10 +28,7 @@ final class LabOrders {
     private final EventJournal journal;
     private final CountDownLatch end;
 
-    /**
-     * @param journal is told what was done to the lab
-     * @param end counted down when the lab shall end
-     */
+    /** @param journal records the injected faults @param end counted down when the lab is asked to stop */
     LabOrders(Lab lab, Ground ground, LabStatus status, EventJournal journal, CountDownLatch end) {
         this.lab = lab;
         this.ground = ground;
@@ -40,7 +37,7 @@ final class LabOrders {
         this.end = end;
     }
 
-    /** Carries an order out: its name, then its words. */
+    /** Executes a request: the command name, followed by its arguments. */
     Answer carryOut(List<String> order) {
         List<String> words = order.subList(1, order.size());
         try {
@@ -60,7 +57,7 @@ final class LabOrders {
         }
     }
 
-    /** Does something to the lab; the timeline knows it as the cause of what follows. */
+    /** Performs an action and records it in the timeline as the cause of what follows. */
     private String act(String order, List<String> words) throws IOException {
         long beganNs = System.nanoTime();
         String done =
@@ -90,12 +87,12 @@ final class LabOrders {
 
     private String heal() throws IOException {
         lab.heal();
-        return "all cables are in, nothing is lost any more, and all are fast";
+        return "all cables are connected, and no frames are dropped or delayed";
     }
 
     private String slow(LabMachine machine, String words) throws IOException {
         Matcher delay = DELAY.matcher(words);
-        Check.argument(delay.matches(), "'%s' is no delay; write 100ms or 2s".formatted(words));
+        Check.argument(delay.matches(), "'%s' is not a delay; write 100ms or 2s".formatted(words));
         long count = Long.parseLong(delay.group(1));
         Duration each =
                 delay.group(2).equals("s") ? Duration.ofSeconds(count) : Duration.ofMillis(count);
@@ -104,7 +101,7 @@ final class LabOrders {
                 .formatted(machine.name(), each.toMillis());
     }
 
-    /** {@code [--one-way] [--network NAME] MACHINE [MACHINE]}. */
+    /** Handles {@code cut [--one-way] [--network NAME] MACHINE [MACHINE]}. */
     private String cut(List<String> order) throws IOException {
         List<String> words = new ArrayList<>(order);
         boolean oneWay = words.remove("--one-way");
@@ -142,7 +139,7 @@ final class LabOrders {
         return network.isEmpty() ? "" : " on '" + network + "'";
     }
 
-    /** The command by which the user's own terminal gets into a machine, to a program there. */
+    /** Returns the command that runs a program on a machine from the user's own terminal. */
     private List<String> entrance(List<String> order) throws IOException {
         LabMachine machine = lab.machine(order.getFirst());
         if (!machine.isOn()) {
@@ -153,7 +150,7 @@ final class LabOrders {
         return command;
     }
 
-    /** The files of what a machine's services print, or of one service. */
+    /** Returns the log files of one service, or of all services of a machine. */
     private List<String> logs(String target) {
         int slash = target.indexOf('/');
         LabMachine machine = lab.machine(slash < 0 ? target : target.substring(0, slash));

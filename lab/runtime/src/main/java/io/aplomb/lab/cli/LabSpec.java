@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What the command line of {@code aplomb lab} accepts. */
+/** The command-line syntax of {@code aplomb lab}. */
 final class LabSpec {
     static final String WORDS = "0..*";
     static final String LAB = "--lab";
@@ -26,37 +26,36 @@ final class LabSpec {
         CommandSpec lab = failing(CommandSpec.create().name(LabCommand.NAME));
         lab.usageMessage()
                 .description(
-                        "Several machines on this one, and every failure at the press of a button:"
-                                + " docs/lab.md.")
+                        "Simulate several machines on this one and inject failures; see docs/lab.md.")
                 .synopsisSubcommandLabel("COMMAND");
         add(lab, up());
-        add(lab, command("down", "End a lab, with all that runs in it.", "0..1", "LAB"));
-        CommandSpec status = command("status", "How a lab stands.", "0..1", "LAB");
+        add(lab, command("down", "Stop a lab and everything that runs in it.", "0..1", "LAB"));
+        CommandSpec status = command("status", "Show the status of a lab.", "0..1", "LAB");
         add(lab, status.addOption(Options.flag(JSON, "As JSON.")));
         CommandSpec exec =
                 command(
                         "exec",
                         "Run a program on a machine, at this terminal; a shell when none is named.",
                         "1..*",
-                        "MACHINE [PROGRAM WORD...]");
+                        "MACHINE [PROGRAM ARGUMENT...]");
         exec.parser().stopAtPositional(true);
         add(lab, exec.addOption(which()));
         CommandSpec logs =
-                command("logs", "What a machine's services print.", "1", "MACHINE[/SERVICE]");
+                command("logs", "Print the output of a machine's services.", "1", "MACHINE[/SERVICE]");
         add(
                 lab,
-                logs.addOption(Options.flag("-f", FOLLOW, "Go on as it comes."))
+                logs.addOption(Options.flag("-f", FOLLOW, "Keep printing new output."))
                         .addOption(which()));
         target(lab, "kill", "Cut the power of a machine, or kill a service.");
-        target(lab, "stop", "End a machine or a service in order.");
+        target(lab, "stop", "Shut a machine or a service down gracefully.");
         target(lab, "start", "Boot a machine, or start a service, and wait until it is ready.");
-        target(lab, "pause", "Have a machine or a service hang (SIGSTOP).");
-        target(lab, "resume", "Have it go on.");
+        target(lab, "pause", "Suspend a machine or a service (SIGSTOP).");
+        target(lab, "resume", "Resume a suspended machine or service.");
         add(lab, cut());
         add(lab, slow());
         add(
                 lab,
-                command("heal", "Put all cables in, lose nothing any more.", "0", "")
+                command("heal", "Reconnect all cables and remove all network faults.", "0", "")
                         .addOption(which()));
         return lab;
     }
@@ -65,24 +64,24 @@ final class LabSpec {
         CommandSpec slow =
                 command(
                         "slow",
-                        "Have each frame to and from a machine take longer.",
+                        "Delay every frame to and from a machine.",
                         "1",
                         "MACHINE");
         slow.addOption(
-                Options.text(DELAY, "100ms|2s", "How much longer, each way (default: 100ms)."));
+                Options.text(DELAY, "100ms|2s", "The delay in each direction (default: 100ms)."));
         return slow.addOption(which());
     }
 
     private static CommandSpec up() {
         CommandSpec up =
-                command("up", "Start a lab, and return when all is ready.", "1", "TOPOLOGY");
+                command("up", "Start a lab and wait until it is ready.", "1", "TOPOLOGY");
         up.addOption(
-                Options.text(NAME, "NAME", "What the lab is called (default: as its topology)."));
+                Options.text(NAME, "NAME", "The lab's name (default: that of its topology)."));
         return up.addOption(
                 Options.flag(
                         LOOPBACK,
-                        "On loopback addresses, as where a user may not make networks: real"
-                                + " programs, no cables, no virtual IPs."));
+                        "Use loopback addresses, as when network namespaces are not"
+ + " permitted: real programs, but no cables and no virtual IPs."));
     }
 
     private static CommandSpec cut() {
@@ -93,7 +92,7 @@ final class LabSpec {
                         "1..2",
                         "MACHINE [MACHINE]");
         cut.addOption(
-                Options.flag(ONE_WAY, "Lose only what the first one sends to the second one."));
+                Options.flag(ONE_WAY, "Drop only frames from the first machine to the second."));
         cut.addOption(Options.text(NETWORK, "NETWORK", "On this network only (default: on all)."));
         return cut.addOption(which());
     }
@@ -124,7 +123,7 @@ final class LabSpec {
     }
 
     private static OptionSpec which() {
-        return Options.text(LAB, "LAB", "Which lab, where several are up.");
+        return Options.text(LAB, "LAB", "The lab to use, if several are up.");
     }
 
     private static CommandSpec failing(CommandSpec command) {

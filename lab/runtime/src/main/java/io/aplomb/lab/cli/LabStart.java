@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** {@code aplomb lab up}: starts the process that keeps a lab, and tells how it starts. */
+/** Implements {@code aplomb lab up}: starts a lab's supervisor process and relays its progress. */
 final class LabStart {
     private static final long END_LIMIT_S = 60;
     private static final int PAUSE_MS = 20;
 
-    /** What is said there of this computer is not true of the machines. */
+    /** Environment variables that describe the host and must not reach the machines. */
     private static final Set<String> OF_THIS_COMPUTER =
             Set.of(EventFolder.VARIABLE, "APLOMB_NODE", "APLOMB_STATE");
 
@@ -34,13 +34,7 @@ final class LabStart {
         this.err = err;
     }
 
-    /**
-     * Starts one, and returns when all is ready, or nothing of it is left.
-     *
-     * @param name of the lab; empty for its topology's
-     * @param loopback even where machines could have networks
-     * @return the exit code
-     */
+    /** Starts a lab and waits until it is ready, or has failed and been removed. @param name the lab's name; empty to use the topology's @param loopback whether to use loopback addresses even if networks are available @return the exit code */
     int start(String word, String name, boolean loopback) throws IOException {
         Topology topology = Topologies.load(word);
         String lab = name.isEmpty() ? topology.name() : name;
@@ -85,12 +79,12 @@ final class LabStart {
         return builder.start();
     }
 
-    /** Waits until nothing of a lab is left. */
+    /** Waits until a lab's directory has been removed. */
     static void awaitEnd(Path folder) throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_LIMIT_S);
         while (Files.exists(folder)) {
             if (System.nanoTime() > deadlineNs) {
-                throw new IOException("the lab does not end; its folder is " + folder);
+                throw new IOException("the lab does not stop; its directory is " + folder);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How a lab stands, for people and for programs. */
+/** Formats the status of a lab as text or JSON. */
 final class LabStatus {
     private static final String NETWORKS = "each machine has a network of its own";
     private static final String LOOPBACK =
@@ -88,7 +88,7 @@ final class LabStatus {
         return holders.isEmpty() ? "no machine" : String.join(" AND ", holders);
     }
 
-    /** The same as one JSON object. */
+    /** Returns the status as one JSON object. */
     String json() throws IOException {
         Topology topology = lab.topology();
         List<Object> machines = new ArrayList<>();

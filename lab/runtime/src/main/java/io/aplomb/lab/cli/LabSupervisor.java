@@ -19,16 +19,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/**
- * The process that keeps a lab. It tells its start on standard output: lines for people, those that
- * begin with {@link #WRONG} of a failure, and {@link #READY} at last. From then on what it prints
- * is in a file of the lab.
- */
+/** The background process that runs a lab. It reports startup on standard output: progress lines, error lines prefixed with {@link #WRONG}, and finally {@link #READY}. After that, its output goes to a log file in the lab's directory. */
 final class LabSupervisor {
     static final String READY = "\u0004";
     static final String WRONG = "\u0015";
 
-    private static final String AS_ASKED = "as `lab up --loopback` said";
+    private static final String AS_ASKED = "requested with `lab up --loopback`";
 
     private final Path folder;
     private final Ground ground;
@@ -40,7 +36,7 @@ final class LabSupervisor {
         this.out = out;
     }
 
-    /** Starts the lab and keeps it until somebody says {@code down}, or a signal ends this. */
+    /** Starts the lab and runs it until a {@code down} request or a signal arrives. */
     int run(String topology, Path aplomb) {
         CountDownLatch end = new CountDownLatch(1);
         CountDownLatch ended = new CountDownLatch(1);
@@ -48,7 +44,7 @@ final class LabSupervisor {
         AtomicReference<Function<List<String>, Answer>> orders =
                 new AtomicReference<>(_ -> new Answer(1, "the lab is starting"));
         Settings settings = new Settings(folder, aplomb, List.of(), this::tell);
-        // Whoever starts another one of this name sees at once that it is taken.
+        // Open the socket first, so that a second start with this name fails at once.
         try (var _ = LabLine.serve(LabFolders.socket(folder), order -> orders.get().apply(order));
                 Lab lab = lab(Topologies.load(topology), settings);
                 PublishedPorts ports = PublishedPorts.open(lab);
@@ -88,7 +84,7 @@ final class LabSupervisor {
                 : Lab.up(topology, settings);
     }
 
-    /** A signal has come: the lab ends in order before this process does. */
+    /** Shutdown hook: stops the lab gracefully before this process exits. */
     private static void end(CountDownLatch end, CountDownLatch ended) {
         end.countDown();
         try {
@@ -101,7 +97,7 @@ final class LabSupervisor {
     private void tell(String line) {
         out.println(line);
         if (out.checkError()) {
-            throw new IllegalStateException("whoever started the lab has gone");
+            throw new IllegalStateException("the process that started the lab has exited");
         }
     }
 

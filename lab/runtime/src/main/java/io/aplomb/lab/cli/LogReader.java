@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Prints log files, and what is added to them, as tail(1) does. */
+/** Prints and optionally follows log files, like tail(1). */
 final class LogReader {
     private static final int PAUSE_MS = 100;
     private static final int PIECE_BYTES = 64 << 10;
@@ -25,11 +25,7 @@ final class LogReader {
         this.out = out;
     }
 
-    /**
-     * Prints what there is.
-     *
-     * @param follow goes on until the files are taken away with their lab
-     */
+    /** Prints the files. @param follow whether to keep printing until the files are removed with their lab */
     void read(boolean follow) throws IOException {
         boolean there = printNews();
         while (follow && there && !out.checkError()) {
@@ -43,7 +39,7 @@ final class LogReader {
         }
     }
 
-    /** Whether any of the files is there. */
+    /** Prints new content. Returns whether any of the files exists. */
     private boolean printNews() throws IOException {
         boolean any = false;
         for (Map.Entry<Path, Long> file : read.entrySet()) {

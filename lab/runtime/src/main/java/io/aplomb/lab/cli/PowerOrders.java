@@ -5,16 +5,16 @@ import io.aplomb.lab.machine.LabService;
 import io.aplomb.lab.machine.Signal;
 import java.io.IOException;
 
-/** Orders that end, start or stop something: {@code kill}, {@code start} and their like. */
+/** Implements the lab commands {@code start}, {@code stop}, {@code kill}, {@code pause} and {@code resume}. */
 final class PowerOrders {
     private PowerOrders() {}
 
-    /** What befalls a machine: its name in the order, told in a line. */
+    /** Applies a command to a machine and returns a one-line result. */
     static String machine(String order, LabMachine machine) throws IOException {
         String name = machine.name();
         if (order.equals("start")) {
             if (machine.isOn()) {
-                throw new IOException(name + " is on already");
+                throw new IOException(name + " is already on");
             }
             machine.boot();
             machine.services().awaitReady();
@@ -31,7 +31,7 @@ final class PowerOrders {
             case "stop" -> {
                 machine.services().stopAll();
                 machine.powerOff();
-                yield name + " has ended its services and is off";
+                yield name + " has stopped its services and is off";
             }
             case "pause" -> {
                 machine.signalAll(Signal.STOP);
@@ -39,13 +39,13 @@ final class PowerOrders {
             }
             case "resume" -> {
                 machine.signalAll(Signal.CONT);
-                yield name + " goes on where it was";
+                yield name + " has resumed";
             }
-            default -> throw new IllegalArgumentException("a lab knows no '" + order + "'");
+            default -> throw new IllegalArgumentException("unknown lab command '" + order + "'");
         };
     }
 
-    /** What befalls a service. */
+    /** Applies a command to a service and returns a one-line result. */
     static String service(String order, String name, LabService service) throws IOException {
         if (order.equals("start")) {
             service.start();
@@ -53,7 +53,7 @@ final class PowerOrders {
             return name + " runs and is ready";
         }
         if (!service.isAlive()) {
-            throw new IOException(name + " does not run; `aplomb lab start " + name + "` does it");
+            throw new IOException(name + " does not run; `aplomb lab start " + name + "` starts it");
         }
         var process = service.process().orElseThrow();
         return switch (order) {
@@ -63,7 +63,7 @@ final class PowerOrders {
             }
             case "stop" -> {
                 service.stop();
-                yield name + " was asked to end, and has";
+                yield name + " has stopped";
             }
             case "pause" -> {
                 process.signal(Signal.STOP);
@@ -71,9 +71,9 @@ final class PowerOrders {
             }
             case "resume" -> {
                 process.signal(Signal.CONT);
-                yield name + " goes on where it was";
+                yield name + " has resumed";
             }
-            default -> throw new IllegalArgumentException("a lab knows no '" + order + "'");
+            default -> throw new IllegalArgumentException("unknown lab command '" + order + "'");
         };
     }
 }

@@ -15,10 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Ports of 127.0.0.1 behind which machines answer: octets are carried over by this process, so that
- * no packet ever leaves a lab.
- */
+/** Forwards ports on the host's 127.0.0.1 to lab machines. This process relays the bytes, so no packet ever leaves the lab. */
 public final class PublishedPorts implements Closeable {
     private static final int BACKLOG = 128;
     private static final int CONNECT_LIMIT_MS = 5_000;
@@ -39,7 +36,7 @@ public final class PublishedPorts implements Closeable {
 
     private final List<Port> ports = new ArrayList<>();
 
-    /** Opens all ports that a topology publishes; one that is taken gives way to a free one. */
+    /** Opens all ports that the topology publishes, substituting a free port for any that is taken. */
     public static PublishedPorts open(Lab lab) throws IOException {
         PublishedPorts all = new PublishedPorts();
         try {
@@ -78,7 +75,7 @@ public final class PublishedPorts implements Closeable {
                 Socket client = port.listener().accept();
                 Thread _ = Thread.ofVirtual().start(() -> carry(port, client));
             } catch (IOException closed) {
-                // The lab ends.
+                // The lab is shutting down.
             }
         }
     }
@@ -90,7 +87,7 @@ public final class PublishedPorts implements Closeable {
             server.connect(target(port.machine(), port.plan()), CONNECT_LIMIT_MS);
             Relay.carry(client, server);
         } catch (IOException unreachable) {
-            // The client sees its connection end, as when it had asked there itself.
+            // The client sees its connection close, much as with a direct connection.
         }
     }
 
@@ -98,16 +95,16 @@ public final class PublishedPorts implements Closeable {
         try {
             socket.close();
         } catch (IOException gone) {
-            // It is closed all the same.
+            // The socket is closed regardless.
         }
     }
 
-    /** Lines for people: where each port leads. */
+    /** Returns one line per port that describes its destination. */
     public List<String> told() {
         return ports.stream().map(Port::told).toList();
     }
 
-    /** What to open in a browser. */
+    /** Returns the URLs to open in a browser. */
     List<String> urls() {
         return ports.stream().map(Port::url).toList();
     }

@@ -4,12 +4,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A folder that is there as long as a program, and goes with it, whatever ends that. */
+/** Runs a program with a temporary directory that is removed when the program exits, even if it is killed. */
 public final class SweptFolder {
-    /**
-     * The shell itself writes nowhere: telling of a killed program may be its own end. What still
-     * ends may write once more, so it sweeps until nothing is left, for ten seconds.
-     */
+    /** The shell discards its own output, because reporting a killed program on a closed pipe could kill it. Exiting processes may still write files, so it retries the removal for ten seconds. */
     private static final String KEEPER =
             """
             exec 3>&1 4>&2 >/dev/null 2>&1
@@ -26,11 +23,7 @@ public final class SweptFolder {
 
     private SweptFolder() {}
 
-    /**
-     * The command that makes the folder, empty, and runs the program.
-     *
-     * @param folder gone at the latest when the next program comes for it
-     */
+    /** Returns the command that creates the empty directory and runs the program. @param folder any existing content is removed first */
     public static List<String> command(Path folder, List<String> program) {
         List<String> command = new ArrayList<>(List.of("sh", "-c", KEEPER, folder.toString()));
         command.addAll(program);

@@ -1,4 +1,4 @@
-/** {@code aplomb lab}: several machines on one, each lab kept by a process in the background. */
+/** {@code aplomb lab}: simulated machines on one host, with a background supervisor process for each lab. */
 @NullMarked
 package io.aplomb.lab.cli;
 

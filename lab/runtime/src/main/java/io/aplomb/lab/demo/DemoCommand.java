@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb demo [--once]}, and the application server process it starts. */
+/** The {@code aplomb demo [--once]} command and the hidden commands for its child processes. */
 public final class DemoCommand {
 
     public static final String NAME = "demo";
@@ -34,17 +34,17 @@ public final class DemoCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "Starts a whole platform on this machine (balancers, application servers,"
-                                + " a database), has things fail while students register, and tells"
-                                + " what each failure cost them.");
+                        "Starts a whole platform on this machine (load balancers, application"
+ + " servers, a database), injects failures while students register, and"
+ + " reports the impact of each.");
         command.addOption(
                 Options.flag(
-                        ONCE, "Play once and end: exit 0 when all went as it must, 1 if not."));
+                        ONCE, "Run once and exit: 0 if everything went as expected, otherwise 1."));
         return command;
     }
 
@@ -52,7 +52,7 @@ public final class DemoCommand {
         return hidden(DemoCommands.SERVER, "NAME ADDRESS:PORT", 2);
     }
 
-    /** Plays; the exit code says whether all went as it must. */
+    /** Runs the demo. Returns 0 if everything went as expected. */
     public int play(ParseResult command) {
         try {
             boolean once = command.hasMatchedOption(ONCE);
@@ -72,12 +72,12 @@ public final class DemoCommand {
         }
     }
 
-    /** Not for people. */
+    /** Returns the syntax of a hidden, internal command. */
     public static CommandSpec platformSpec() {
-        return hidden(DemoCommands.PLATFORM, "FOLDER ONCE", 2);
+        return hidden(DemoCommands.PLATFORM, "DIRECTORY ONCE", 2);
     }
 
-    /** Plays in a lab; this process may make machines. */
+    /** Runs the demo in a lab. This process must have the privileges to create machines. */
     public int playInLab(ParseResult command) {
         List<String> words = command.matchedPositionalValue(0, List.of());
         try {
@@ -93,7 +93,7 @@ public final class DemoCommand {
         }
     }
 
-    /** Not for people. */
+    /** Returns the syntax of a hidden, internal command. */
     public static CommandSpec routerSpec() {
         return hidden(DemoCommands.LOOPBACK_ROUTER, "NAME PRIORITY OWN PEER VIRTUAL PORT", 6);
     }
@@ -112,7 +112,7 @@ public final class DemoCommand {
         return command;
     }
 
-    /** Is a virtual router until the process is ended. */
+    /** Runs a virtual router until the process is terminated. */
     public int route(ParseResult command) {
         List<String> words = command.matchedPositionalValue(0, List.of());
         try {
@@ -130,7 +130,7 @@ public final class DemoCommand {
         }
     }
 
-    /** Serves until the process is ended. */
+    /** Runs a web server until the process is terminated. */
     public int serve(ParseResult command) {
         List<String> words = command.matchedPositionalValue(0, List.of());
         try {

@@ -31,15 +31,12 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The whole demonstration: the platform PROGRES in a lab. A process of its own plays it, which may
- * make machines where this one may not, and ends when this one does, however.
- */
+/** The full demo: the PROGRES platform in a lab. It runs in a child process, which can have the namespace privileges that this one lacks, and which exits whenever this one does. */
 final class PlatformDemo {
 
     private static final String TOPOLOGY = "progres";
 
-    /** Set by the launcher: where it is itself, in the project's folder. */
+    /** System property that the launcher sets to its own path in the project directory. */
     private static final String LAUNCHER = "aplomb.program";
 
     private static final long END_LIMIT_S = 30;
@@ -51,7 +48,7 @@ final class PlatformDemo {
 
     private PlatformDemo() {}
 
-    /** Why it cannot be played here, for people; empty when it can. */
+    /** Returns why the demo cannot run here; empty if it can. */
     static Optional<String> obstacle() {
         if (!Files.isDirectory(example().resolve("target/progres"))) {
             return Optional.of("its application is not built (" + example() + ")");
@@ -67,16 +64,13 @@ final class PlatformDemo {
         return launcher().resolveSibling("examples").resolve("progres");
     }
 
-    /**
-     * Has it played; returns the exit code.
-     *
-     * @param once end after the play
-     */
+    /** Runs the demo in a child process and returns its exit code. @param once whether to exit after the last scenario */
     static int start(boolean once) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("aplomb-demo-");
         List<String> program = new ArrayList<>(ThisProgram.command());
         program.addAll(List.of(DemoCommands.PLATFORM, folder.toString(), Boolean.toString(once)));
-        // In a session of its own: Ctrl-C is for this process, and what it started ends in order.
+        // Use a separate session: Ctrl-C reaches only this process, which then stops the child
+        // gracefully.
         List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
         command.addAll(Ground.find().command(SweptFolder.command(folder, program)));
         Process play =
@@ -88,19 +82,19 @@ final class PlatformDemo {
         return play.waitFor();
     }
 
-    /** It ends with its input, and has swept its folder when its process is gone. */
+    /** Stops the child by closing its standard input, and waits until it has exited and removed its directory. */
     private static void end(Process play) {
         try {
             play.getOutputStream().close();
             boolean _ = play.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
         } catch (IOException gone) {
-            // It has ended already.
+            // It has already exited.
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Plays it in this process; whether all went as it must. */
+    /** Runs the demo in this process. Returns whether everything went as expected. */
     static boolean play(Path folder, boolean once, PrintStream out)
             throws IOException, InterruptedException {
         Tether.watch();
@@ -127,17 +121,17 @@ final class PlatformDemo {
             console.told().forEach(story::note);
             ports.told().forEach(story::note);
             long beganMs = System.currentTimeMillis();
-            // Beside the students, who tell how long they waited, but not when.
+            // The students report how long they waited but not when, so run a probe as well.
             LabProcess probe = lab.machine("student").start(PROBE);
             boolean good = play.play();
             probe.stop(PROBE_LIMIT);
-            story.chapter("What cost most, over all layers and machines (aplomb timeline)");
+            story.chapter("The most severe incidents, across all layers and machines (aplomb timeline)");
             Timelines.gravest(LabEvents.places(folder), beganMs, false)
                     .lines()
                     .forEach(story::note);
             story.chapter(
                     good
-                            ? "Done: everything failed once, and nobody's registration was lost"
+                            ? "Done: everything failed once, and no registration was lost"
                             : "NOT as it must be: see the lines marked WRONG above");
             if (!once) {
                 console.told().forEach(story::note);

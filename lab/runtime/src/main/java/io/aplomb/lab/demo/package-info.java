@@ -1,4 +1,4 @@
-/** The command {@code aplomb demo}. */
+/** The {@code aplomb demo} command. */
 @NullMarked
 package io.aplomb.lab.demo;
 

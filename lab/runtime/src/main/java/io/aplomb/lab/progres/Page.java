@@ -9,14 +9,14 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A page of a server, as its own machine gets it. */
+/** Minimal HTTP client for a server on a lab machine's loopback address. */
 final class Page {
 
     private static final int LIMIT_MS = 1_000;
 
     private Page() {}
 
-    /** The text behind the head of a good answer (status 200); empty when there is none. */
+    /** Returns the response body if the status is 200; otherwise empty. */
     static Optional<String> of(LabMachine machine, int port, String path) {
         try (SocketChannel channel = machine.call(SocketChannel::open);
                 Socket socket = channel.socket()) {

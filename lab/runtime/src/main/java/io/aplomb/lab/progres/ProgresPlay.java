@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Plays the scenes while students register, and tells what each cost them. */
+/** Runs the demo's failure scenarios while simulated students register, and reports the impact of each. */
 public final class ProgresPlay {
 
-    /** Far above what a busy computer needs; only failures wait so long. */
+    /** Generous even for a busy host; only failures take this long. */
     private static final long LIMIT_MS = 90_000;
 
     private static final long PAUSE_MS = 20;
 
-    /** So many registrations after an incident say that the service is back for everybody. */
+    /** The service counts as recovered after this many further registrations. */
     private static final int REGISTRATIONS_OF_CALM = 8;
 
     private final Stage stage;
@@ -25,11 +25,7 @@ public final class ProgresPlay {
     private final Story story;
     private final Consumer<String> witness;
 
-    /**
-     * @param lab one of the topology {@code progres}, up
-     * @param example the application's folder, built
-     * @param witness is told what is done to the platform, right before it is done
-     */
+    /** @param lab a running lab with the {@code progres} topology @param example the directory of the built example application @param witness notified of each fault immediately before it is injected */
     public ProgresPlay(Lab lab, Path example, Story story, Consumer<String> witness) {
         this.stage = new Stage(lab);
         this.example = example;
@@ -37,22 +33,14 @@ public final class ProgresPlay {
         this.witness = witness;
     }
 
-    /**
-     * Waits until all servers serve.
-     *
-     * @throws IOException when they never do
-     */
+    /** Waits until all servers are in service. @throws IOException on timeout */
     public void awaitWhole() throws IOException, InterruptedException {
         if (!await(stage::isWhole)) {
             throw new IOException("the Tomcats do not serve; see `aplomb lab logs`");
         }
     }
 
-    /**
-     * Plays all scenes.
-     *
-     * @return whether the platform dealt with each, and no registration is lost or twice
-     */
+    /** Runs all scenarios. @return whether the platform recovered from each, with no registration lost or duplicated */
     public boolean play() throws IOException, InterruptedException {
         try (Students students = Students.start(stage.machine("student"), example)) {
             students.begin();
@@ -93,7 +81,7 @@ public final class ProgresPlay {
         return good;
     }
 
-    /** Until nobody waits for a good answer, and further students have registered. */
+    /** Waits until no student is waiting for a response and further students have registered. */
     private boolean awaitCalm(Students students) throws IOException, InterruptedException {
         long before = students.look().registered();
         boolean calm =

@@ -2,21 +2,16 @@ package io.aplomb.lab.progres;
 
 import java.io.IOException;
 
-/**
- * One thing that happens to the platform.
- *
- * @param title what is done, for people
- * @param outcome what the platform has to make of it
- */
+/** One scenario of the demo: a fault or a repair, and the expected reaction. @param title describes the action @param outcome describes the expected result */
 record Scene(String title, String outcome, Deed deed) {
 
-    /** Does it. */
+    /** The action of a scenario. */
     interface Deed {
-        /** Returns how to see that the platform has dealt with it. */
+        /** Performs the action and returns the condition that holds once the platform has reacted. */
         Condition on(Stage stage) throws IOException;
     }
 
-    /** Whether it is so; asked again and again. */
+    /** A condition that is polled until it holds. */
     interface Condition {
         boolean isMet() throws IOException;
     }

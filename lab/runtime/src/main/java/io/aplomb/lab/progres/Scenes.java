@@ -2,7 +2,7 @@ package io.aplomb.lab.progres;
 
 import java.util.List;
 
-/** What happens in the demonstration, in this order. */
+/** The scenarios of the demo, in order. */
 final class Scenes {
 
     static final List<Scene> ALL =
@@ -25,14 +25,14 @@ final class Scenes {
                             }),
                     new Scene(
                             "It is started again",
-                            "haproxy1, the better one, has the address back",
+                            "haproxy1, which has the higher priority, has the address back",
                             stage -> {
                                 stage.startService("haproxy1", "proxy");
                                 return () -> stage.isOnlyBalancer("haproxy1", "haproxy2");
                             }),
                     new Scene(
                             "The database dies: kill -9 of PostgreSQL",
-                            "the cluster has started it again, with all it had promised",
+                            "the cluster has started it again, with all committed data",
                             stage -> {
                                 String before = stage.process("tomcat1", "postgresql");
                                 stage.kill("tomcat1", "postgresql");
@@ -41,7 +41,7 @@ final class Scenes {
                                                 && stage.hasDatabase("tomcat1");
                             }),
                     new Scene(
-                            "A cable is pulled: haproxy1 is there, and nobody reaches it",
+                            "A cable is pulled: haproxy1 runs but is unreachable",
                             "haproxy2 has the address and serves",
                             stage -> {
                                 stage.lab().isolate(stage.machine("haproxy1"));

@@ -4,7 +4,7 @@ import io.aplomb.lab.machine.LabMachine;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which Tomcats a balancer sends students to, by its own statistics. */
+/** Reads the state of the Tomcats from a load balancer's statistics page. */
 final class Servers {
 
     static final int ALL = 4;
@@ -16,7 +16,7 @@ final class Servers {
 
     private Servers() {}
 
-    /** Those that are up; none when the balancer does not answer. */
+    /** Returns the servers that are up; empty if the load balancer does not respond. */
     static Set<String> up(LabMachine balancer) {
         Set<String> up = new TreeSet<>();
         for (String line : Page.of(balancer, PORT, "/;csv").orElse("").lines().toList()) {

@@ -6,7 +6,7 @@ import io.aplomb.lab.machine.LabService;
 import io.aplomb.lab.machine.Signal;
 import java.io.IOException;
 
-/** The platform's machines, what may be done to them, and how they stand. */
+/** Fault injection and status checks for the machines of the PROGRES lab. */
 record Stage(Lab lab) {
 
     private static final String SITE = "192.168.112.180";
@@ -14,14 +14,14 @@ record Stage(Lab lab) {
 
     private static final int FIRST_TOMCAT = 8081;
 
-    /** Where an agent of a program notes its process: the number, and when it began. */
+    /** The file in which the process agent records a resource's PID and start time. */
     private static final String PROCESS = "/run/aplomb-process/%s.pid";
 
     LabMachine machine(String name) {
         return lab.machine(name);
     }
 
-    /** Kills what a resource of the cluster runs on a machine. */
+    /** Kills the process of a cluster resource on a machine. */
     void kill(String machine, String resource) throws IOException {
         String _ =
                 machine(machine)
@@ -31,12 +31,12 @@ record Stage(Lab lab) {
                                 "kill -9 $(head -n 1 %s)".formatted(PROCESS.formatted(resource)));
     }
 
-    /** Which process a resource is now; changes with each start. */
+    /** Returns an identifier of a resource's current process, which changes with each start. */
     String process(String machine, String resource) throws IOException {
         return machine(machine).run("cat", PROCESS.formatted(resource)).output();
     }
 
-    /** Kills what a machine runs by itself. */
+    /** Kills one of the services that a machine starts at boot. */
     void killService(String machine, String name) throws IOException {
         LabService service = service(machine, name);
         if (service.process().isPresent()) {
@@ -52,29 +52,29 @@ record Stage(Lab lab) {
         return machine(machine).services().named(name);
     }
 
-    /** Whether students reach that balancer, which can serve them. */
+    /** Returns whether the load balancer holds the site's address and has a server that is up. */
     boolean isBalancer(String machine) throws IOException {
         return machine(machine).holds(SITE) && !Servers.up(machine(machine)).isEmpty();
     }
 
-    /** Whether a machine has the address of the site, and no other one has. */
+    /** Returns whether the first machine serves the site and the other does not hold its address. */
     boolean isOnlyBalancer(String machine, String other) throws IOException {
         return isBalancer(machine) && !machine(other).holds(SITE);
     }
 
-    /** Whether a machine has the database, and its own Tomcat gets answers of it. */
+    /** Returns whether the machine holds the database address and its own Tomcat can use the database. */
     boolean hasDatabase(String machine) throws IOException {
         return machine(machine).holds(DATABASE)
                 && Page.of(machine(machine), FIRST_TOMCAT, "/health").isPresent();
     }
 
-    /** Whether another process than before is a machine's first Tomcat, and answers. */
+    /** Returns whether the machine's first Tomcat has been restarted and responds. */
     boolean hasNewTomcat(String machine, String before) throws IOException {
         return !process(machine, "app1").equals(before)
                 && Page.of(machine(machine), FIRST_TOMCAT, "/alive").isPresent();
     }
 
-    /** Whether every Tomcat serves, by the word of the balancer that students reach. */
+    /** Returns whether the active load balancer sees every Tomcat as up. */
     boolean isWhole() throws IOException {
         for (String balancer : new String[] {"haproxy1", "haproxy2"}) {
             if (machine(balancer).holds(SITE)) {

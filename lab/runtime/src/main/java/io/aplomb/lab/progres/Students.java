@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The application's own load, on a machine of the lab. It answers each line of its input with what
- * its students saw, and proves at the end that the database has each of them once. Of one thread.
- */
+/** Controls the example application's load generator on a lab machine. The generator replies to each input line with its statistics, and finally verifies that the database holds every registration exactly once. Not thread-safe. */
 final class Students implements AutoCloseable {
 
     private static final String SITE = "http://192.168.112.180/";
@@ -32,22 +29,11 @@ final class Students implements AutoCloseable {
         this.questions = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    /**
-     * What students saw since the last {@link #begin}.
-     *
-     * @param failures requests that had to be made again
-     * @param longestWaitMs from a student's first try to the good answer
-     * @param waiting students who wait noticeably, or whose last try has failed
-     * @param registered registrations that were acknowledged
-     */
+    /** Statistics since the last {@link #begin}. @param failures requests that had to be retried @param longestWaitMs the longest time from a student's first attempt to a successful response @param waiting students who are waiting noticeably, or whose last attempt failed @param registered acknowledged registrations */
     record Figures(
             long requests, long failures, long longestWaitMs, long waiting, long registered) {}
 
-    /**
-     * What the database says at the end.
-     *
-     * @param text the load's own words
-     */
+    /** The result of the final database check. @param text the load generator's output */
     record Proof(boolean isGood, String text) {}
 
     static Students start(LabMachine machine, Path example) throws IOException {
@@ -57,7 +43,7 @@ final class Students implements AutoCloseable {
         return new Students(new ProcessBuilder(command).redirectError(complaints.toFile()).start());
     }
 
-    /** The figures begin anew. */
+    /** Resets the statistics. */
     void begin() throws IOException {
         var _ = ask("begin");
     }
@@ -71,7 +57,7 @@ final class Students implements AutoCloseable {
         questions.flush();
         String line = answers.readLine();
         if (line == null) {
-            throw new IOException("the students have gone");
+            throw new IOException("the load generator has exited");
         }
         Map<String, String> words = new HashMap<>();
         for (String word : line.split(" ")) {
@@ -90,10 +76,10 @@ final class Students implements AutoCloseable {
         return Optional.ofNullable(words.get(name))
                 .filter(word -> word.matches("[0-9]{1,18}"))
                 .map(Long::parseLong)
-                .orElseThrow(() -> new IOException("the students say nothing of " + name));
+                .orElseThrow(() -> new IOException("the load generator did not report " + name));
     }
 
-    /** Nobody else comes; all who are there finish, and the database is asked. */
+    /** Stops new arrivals, waits for the current students to finish, and verifies the database. */
     Proof end() throws IOException, InterruptedException {
         questions.close();
         List<String> last = answers.lines().toList();

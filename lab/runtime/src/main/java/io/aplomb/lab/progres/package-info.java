@@ -1,8 +1,4 @@
-/**
- * The play of {@code aplomb demo}: the platform PROGRES in a lab, under the load of its students,
- * and what happens to it. {@link io.aplomb.lab.progres.Scenes} says what, {@link
- * io.aplomb.lab.progres.Students} what people noticed of it.
- */
+/** The scenario of {@code aplomb demo}: the PROGRES platform in a lab, under student load, with injected failures. {@link io.aplomb.lab.progres.Scenes} lists the failures, and {@link io.aplomb.lab.progres.Students} measures their impact on users. */
 @NullMarked
 package io.aplomb.lab.progres;
 

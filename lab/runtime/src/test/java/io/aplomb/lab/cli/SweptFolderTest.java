@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left of a program that is killed. */
+/** Tests that the directory of a killed program is removed. */
 final class SweptFolderTest {
     private static final int LIMIT_S = 60;
     private static final int KILLED = 137;

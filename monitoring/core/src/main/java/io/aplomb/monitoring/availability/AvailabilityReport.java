@@ -4,40 +4,26 @@ import io.aplomb.monitoring.watch.Presence;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * How available everything was between two moments, in milliseconds since 1970.
- *
- * @param services by name
- * @param layers by name
- */
+/** Immutable availability report for a time range, given in epoch milliseconds. @param services sorted by name @param layers sorted by name */
 public record AvailabilityReport(long fromMs, long toMs, List<Row> services, List<Row> layers) {
 
-    /** Keeps copies. */
     public AvailabilityReport {
         services = List.copyOf(services);
         layers = List.copyOf(layers);
     }
 
-    /**
-     * A service, or a layer.
-     *
-     * @param group of a service; empty for a layer
-     */
+    /** Availability of one service or layer. @param group the service's host group, or empty for a layer */
     public record Row(
             String name,
             String group,
             Expectation expectation,
             Figures figures,
             List<Period> periods) {
-        /** Keeps a copy. */
         public Row {
             periods = List.copyOf(periods);
         }
 
-        /**
-         * The class that the measurement shows. One that is better than that would need a longer
-         * measurement: an outage between two questions is not seen.
-         */
+        /** Returns the best class that the measurement supports. An outage between two checks can go undetected, so a higher class may require a longer measurement. */
         public Optional<DowntimeClass> downtimeClass() {
             if (figures.availability().isEmpty()) {
                 return Optional.empty();
@@ -48,6 +34,6 @@ public record AvailabilityReport(long fromMs, long toMs, List<Row> services, Lis
         }
     }
 
-    /** A part of the time, and the worst of it. */
+    /** Time range with the worst state observed in it. */
     public record Period(long fromMs, long toMs, Presence presence) {}
 }

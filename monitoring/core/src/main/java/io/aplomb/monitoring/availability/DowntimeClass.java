@@ -3,27 +3,27 @@ package io.aplomb.monitoring.availability;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Classes of systems by their availability, each a tenth of the downtime of the one before. */
+/** Availability classes, each of which allows a tenth of the previous one's downtime. */
 public enum DowntimeClass {
-    /** Nobody cares. */
+    /** 90 %. */
     UNMANAGED(0.9, "Unmanaged", "Non géré"),
-    /** Somebody does. */
+    /** 99 %. */
     MANAGED(0.99, "Managed", "Géré"),
-    /** And does so well. */
+    /** 99.9 %. */
     WELL_MANAGED(0.999, "Well managed", "Bien géré"),
-    /** One thing may break. */
+    /** 99.99 %. */
     FAULT_TOLERANT(0.9999, "Fault-tolerant", "Tolérant les fautes"),
-    /** Five nines. */
+    /** 99.999 %. */
     HIGH(0.99999, "High availability", "Haute disponibilité"),
-    /** Six. */
+    /** 99.9999 %. */
     VERY_HIGH(0.999999, "Very high availability", "Très haute disponibilité"),
-    /** Seven. */
+    /** 99.99999 %. */
     ULTRA_HIGH(0.9999999, "Ultra high availability", "Ultra haute disponibilité");
 
     private static final long YEAR_MS = 365L * 24 * 3_600_000;
     private static final int MONTHS = 12;
 
-    /** 0.999 is not quite that for a computer. */
+    /** Tolerance for floating-point error in comparisons. */
     private static final double ROUNDING = 1e-12;
 
     private final double availability;
@@ -36,32 +36,32 @@ public enum DowntimeClass {
         this.french = french;
     }
 
-    /** From 1. */
+    /** Returns the class number, starting at 1. */
     public int number() {
         return ordinal() + 1;
     }
 
-    /** The least that belongs to it. */
+    /** Returns the minimum availability of the class. */
     public double availability() {
         return availability;
     }
 
-    /** What people call it. */
+    /** Returns the display name. */
     public String title(boolean inFrench) {
         return inFrench ? french : english;
     }
 
-    /** What it may be away in a year of 365 days. */
+    /** Returns the allowed downtime per year of 365 days. */
     public long downtimePerYearMs() {
         return Math.round((1 - availability) * YEAR_MS);
     }
 
-    /** The same for a twelfth of a year. */
+    /** Returns the allowed downtime per twelfth of a year. */
     public long downtimePerMonthMs() {
         return Math.round((1 - availability) * YEAR_MS / MONTHS);
     }
 
-    /** The best class that an availability reaches; empty below all. */
+    /** Returns the highest class that an availability reaches, or empty if it reaches none. */
     public static Optional<DowntimeClass> of(double availability) {
         return Arrays.stream(values())
                 .filter(each -> availability + ROUNDING >= each.availability)

@@ -1,14 +1,8 @@
 package io.aplomb.monitoring.availability;
 
-/**
- * What is expected of a service, and how closely it is looked at.
- *
- * @param layer of the platform that it belongs to
- * @param target share of the time in which it is to be there; 0 for none
- * @param intervalMs between two questions; shorter outages may go unseen
- */
+/** Availability objective and check interval of a service. @param layer the platform layer to which it belongs @param target required fraction of uptime, or 0 for none @param intervalMs time between checks; shorter outages may go undetected */
 public record Expectation(String layer, double target, long intervalMs) {
 
-    /** Nothing is known. */
+    /** Placeholder for a service with no recorded objective. */
     static final Expectation NONE = new Expectation("", 0, 0);
 }

@@ -4,19 +4,10 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/**
- * What was measured of a service over a time, and what follows from it.
- *
- * <p>MTBF is the time that it was there between two failures, in the mean, and MTTR how long it
- * took to be there again. So MTBF / (MTBF + MTTR) and the share of the measured time without an
- * outage are one number.
- *
- * @param fromMs in milliseconds since 1970
- * @param outages that begin in the time, or last at its begin
- */
+/** Availability metrics of a service over a time range. <p>MTBF is the mean uptime per outage and MTTR the mean downtime per outage, so MTBF / (MTBF + MTTR) equals the availability. @param fromMs start of the range in epoch milliseconds @param outages number of outages that start in the range or are in progress at its start */
 public record Figures(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {
 
-    /** Of pieces that are in order, cut to a time. */
+    /** Computes the metrics from sorted segments, clipped to the range. */
     static Figures of(List<Stretch> pieces, long fromMs, long toMs) {
         long up = 0;
         long down = 0;
@@ -29,43 +20,39 @@ public record Figures(long fromMs, long toMs, long upMs, long downMs, long plann
             planned += part.plannedMs();
             outages += part.outages();
         }
-        // one that began before
+        // Count an outage that started before the range.
         int atLeast = down > 0 ? 1 : 0;
         return new Figures(fromMs, toMs, up, down, planned, Math.max(atLeast, outages));
     }
 
-    /** Time in which the service was asked, and was to be there. */
+    /** Returns the time during which the service was checked, excluding planned maintenance. */
     public long measuredMs() {
         return upMs + downMs;
     }
 
-    /** Time of which nobody knows. */
+    /** Returns the time without measurements. */
     public long unknownMs() {
         return toMs - fromMs - upMs - downMs - plannedMs;
     }
 
-    /** From 0 to 1; empty where nothing was measured. */
+    /** Returns the availability from 0 to 1, or empty if nothing was measured. */
     public OptionalDouble availability() {
         return measuredMs() == 0
                 ? OptionalDouble.empty()
                 : OptionalDouble.of((double) upMs / measuredMs());
     }
 
-    /** Mean time between failures; empty where there was none. */
+    /** Returns the mean time between failures, or empty if there was no outage. */
     public OptionalLong mtbfMs() {
         return outages == 0 ? OptionalLong.empty() : OptionalLong.of(upMs / outages);
     }
 
-    /** Mean time to repair; empty where there was none. */
+    /** Returns the mean time to repair, or empty if there was no outage. */
     public OptionalLong mttrMs() {
         return outages == 0 ? OptionalLong.empty() : OptionalLong.of(downMs / outages);
     }
 
-    /**
-     * What may still be lost in this time without missing a target; negative when it is missed.
-     *
-     * @param target share of the time, below 1
-     */
+    /** Returns the remaining error budget, which is negative if the target is missed. @param target required fraction of uptime, below 1 */
     public long budgetLeftMs(double target) {
         return Math.round((1 - target) * (toMs - fromMs - plannedMs)) - downMs;
     }

@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/**
- * A layer of the platform: it is away while one of its services is, and there while those that
- * somebody measured are.
- */
+/** Merges the histories of a layer's services. A layer is down while any of its services is down, and up while all measured services are up. */
 final class Layers {
 
     private Layers() {}
@@ -47,7 +44,7 @@ final class Layers {
         long ms = toMs - fromMs;
         boolean summed = parts.stream().anyMatch(part -> part.downMs() > 0 && part.downMs() < ms);
         if (summed) {
-            // of a day that is summed up nobody knows what fell together
+            // A daily summary does not show which outages overlapped, so add them up.
             long down = Math.min(ms, parts.stream().mapToLong(Stretch::downMs).sum());
             long up = Math.min(ms - down, parts.stream().mapToLong(Stretch::upMs).max().orElse(0));
             int outages = parts.stream().mapToInt(Stretch::outages).sum();

@@ -14,22 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Years of measurements. Only changes are written, so that a service costs next to nothing while
- * nothing happens to it; what is long past is summed up by days ({@link #summed}). What lies
- * between the end of one measurement and the begin of the next one is known to nobody.
- */
+/** Long-term availability history. Only state changes are stored, so a stable service takes almost no space, and old data is compacted into daily summaries ({@link #summed}). Gaps between monitoring runs count as unknown. Immutable once read. */
 public final class Ledger {
 
     private static final long DAY_MS = 86_400_000;
 
-    /** What is known of a service. */
+    /** History of one service. */
     private static final class Account {
         private final List<Stretch> pieces = new ArrayList<>();
         private Expectation expectation = Expectation.NONE;
         private Presence presence = Presence.UNKNOWN;
 
-        /** What it was last, when somebody knew it: a gap within an outage makes it not two. */
+        /** Last state other than unknown, so that a measurement gap does not split an outage in two. */
         private Presence known = Presence.UNKNOWN;
 
         private boolean begins;
@@ -71,11 +67,7 @@ public final class Ledger {
 
     private Ledger() {}
 
-    /**
-     * Reads one.
-     *
-     * @param untilMs when somebody measured last
-     */
+    /** Parses a ledger. @param untilMs the time of the last measurement */
     public static Ledger read(String text, long untilMs) {
         Ledger ledger = new Ledger();
         long latestMs = untilMs;
@@ -94,10 +86,7 @@ public final class Ledger {
         return ledger;
     }
 
-    /**
-     * What several machines have measured, as one ledger. A service that several of them watched at
-     * the same time was away when one of them says so.
-     */
+    /** Merges the ledgers of several machines. A service that several machines monitored at once counts as down if any of them recorded it as down. */
     public static Ledger together(List<Ledger> ledgers) {
         Map<ServiceName, List<Account>> byService = new TreeMap<>();
         Ledger all = new Ledger();
@@ -153,12 +142,12 @@ public final class Ledger {
         return accounts.computeIfAbsent(name, _ -> new Account());
     }
 
-    /** Lines that could not be read. */
+    /** Returns the number of lines that could not be parsed. */
     public int damagedLines() {
         return damaged;
     }
 
-    /** What was measured between two moments, in milliseconds since 1970. */
+    /** Returns the report for a range in epoch milliseconds. */
     public AvailabilityReport report(long fromMs, long toMs) {
         List<AvailabilityReport.Row> services = new ArrayList<>();
         Map<String, List<List<Stretch>>> layers = new TreeMap<>();
@@ -200,10 +189,7 @@ public final class Ledger {
                 Strip.of(merged, fromMs, toMs));
     }
 
-    /**
-     * The same ledger with one line for each service and day before a moment, which is brought
-     * forward to the begin of its day (UTC).
-     */
+    /** Returns the ledger's text, with all data before the given time compacted to one line per service and day. The time is rounded down to the start of its UTC day. */
     public String summed(long beforeMs) {
         long borderMs = Math.floorDiv(beforeMs, DAY_MS) * DAY_MS;
         List<LedgerLine> lines = new ArrayList<>();

@@ -7,31 +7,24 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/**
- * A line of a ledger: when, what, and four digits by which a damaged line is known. So a line that
- * a crash cut off, or a disk changed, costs no more than itself.
- */
+/** Line of a ledger file: a timestamp, a record and a four-digit checksum. The checksum confines the damage of a truncated or corrupted line to that line. */
 public sealed interface LedgerLine {
 
-    /** In milliseconds since 1970. */
+    /** Returns the timestamp in epoch milliseconds. */
     long atMs();
 
-    /**
-     * From now on a service is there, or is not.
-     *
-     * @param goesOn whether it was so before the begin of the ledger
-     */
+    /** The state of a service changed. @param goesOn whether the state continues from before this line */
     record Changed(long atMs, ServiceName service, Presence presence, boolean goesOn)
             implements LedgerLine {}
 
-    /** What is expected of a service from now on. */
+    /** The objective of a service was set. */
     record Expected(long atMs, ServiceName service, Expectation expectation)
             implements LedgerLine {}
 
-    /** Nobody measures anything from now on. */
+    /** Monitoring stopped. */
     record Ended(long atMs) implements LedgerLine {}
 
-    /** What was measured in a time that is long past. */
+    /** Summary of a compacted time range. */
     record Summed(ServiceName service, Sum sum) implements LedgerLine {
         @Override
         public long atMs() {
@@ -39,10 +32,10 @@ public sealed interface LedgerLine {
         }
     }
 
-    /** A time and what was measured in it, in milliseconds. */
+    /** Time range with its totals, in milliseconds. */
     record Sum(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {}
 
-    /** As it is written, with a line end. */
+    /** Returns the line as stored, including the newline. */
     default String text() {
         String text =
                 switch (this) {
@@ -92,7 +85,7 @@ public sealed interface LedgerLine {
         return String.format(Locale.ROOT, "%04x", sum.getValue() & 0xffff);
     }
 
-    /** Reads a line; empty where it is damaged. */
+    /** Parses a line. Returns empty if it is corrupt. */
     static Optional<LedgerLine> parse(String line) {
         int last = line.lastIndexOf(' ');
         if (last < 0 || !line.substring(last + 1).equals(seal(line.substring(0, last)))) {

@@ -3,29 +3,20 @@ package io.aplomb.monitoring.availability;
 import io.aplomb.base.Check;
 import io.aplomb.monitoring.watch.Presence;
 
-/**
- * A piece of time, and what was measured in it; what is left of it nobody measured. Times are in
- * milliseconds since 1970.
- *
- * @param outages that begin in it
- */
+/** Time range with the durations measured in it; any remainder is unmeasured. Times are in epoch milliseconds. @param outages number of outages that start in the range */
 record Stretch(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {
 
     Stretch {
-        Check.argument(fromMs <= toMs, "it ends before its begin");
+        Check.argument(fromMs <= toMs, "segment ends before it starts");
         Check.argument(
                 upMs >= 0
                         && downMs >= 0
                         && plannedMs >= 0
                         && upMs + downMs + plannedMs <= toMs - fromMs,
-                "more was measured than there is time");
+                "measured durations exceed the segment's length");
     }
 
-    /**
-     * A piece in which all was the same.
-     *
-     * @param begins whether it was something else before
-     */
+    /** Returns a segment with a single state. @param begins whether an outage starts with this segment */
     static Stretch of(long fromMs, long toMs, Presence presence, boolean begins) {
         long ms = toMs - fromMs;
         return switch (presence) {
@@ -40,7 +31,7 @@ record Stretch(long fromMs, long toMs, long upMs, long downMs, long plannedMs, i
         return toMs - fromMs;
     }
 
-    /** The part between two moments, by its share in the time where it is not all the same. */
+    /** Returns the part within a range. The durations of a mixed segment are scaled proportionally. */
     Stretch within(long beginMs, long endMs) {
         long from = Math.clamp(beginMs, fromMs, toMs);
         long to = Math.clamp(endMs, from, toMs);
@@ -55,12 +46,12 @@ record Stretch(long fromMs, long toMs, long upMs, long downMs, long plannedMs, i
         return new Stretch(from, to, up, down, planned, begun);
     }
 
-    /** Rounded down, lest the parts are more than the whole; exact where all is the same. */
+    /** Scales a value, rounding down so that the parts never exceed the whole. Exact for a segment with a single state. */
     private long share(long value, long partMs) {
         return value == ms() ? partMs : (long) ((double) value * partMs / ms());
     }
 
-    /** What counts most in it. */
+    /** Returns the most significant state in the segment: down, then up, then planned, then unknown. */
     Presence worst() {
         if (downMs > 0) {
             return Presence.DOWN;
@@ -75,7 +66,7 @@ record Stretch(long fromMs, long toMs, long upMs, long downMs, long plannedMs, i
         return new Stretch(fromMs, toMs, upMs, downMs, plannedMs, 0);
     }
 
-    /** Both and what is between them. */
+    /** Returns the segment that spans this one, a later one and the gap between them. */
     Stretch and(Stretch later) {
         return new Stretch(
                 fromMs,

@@ -4,18 +4,15 @@ import io.aplomb.monitoring.watch.Presence;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A time as a strip of cells, each in the worst state that was measured in it: so an outage of
- * seconds is seen in a strip of a year.
- */
+/** Builder of the status bar for a time range. Each cell shows its worst state, so that an outage of seconds is visible on the scale of a year. */
 final class Strip {
 
-    /** More cells than these are narrower than a pixel of the strip. */
+    /** Number of cells. More would be narrower than a pixel. */
     private static final int CELLS = 200;
 
     private Strip() {}
 
-    /** Cells side by side in one state are one period. */
+    /** Returns the periods, merging adjacent cells with the same state. */
     static List<AvailabilityReport.Period> of(List<Stretch> pieces, long fromMs, long toMs) {
         List<AvailabilityReport.Period> periods = new ArrayList<>();
         int next = 0;

@@ -1,7 +1,4 @@
-/**
- * How available services were: what was measured, line by line ({@link
- * io.aplomb.monitoring.availability.Ledger}), and the figures that follow from it. Pure.
- */
+/** Availability history ({@link io.aplomb.monitoring.availability.Ledger}) and the metrics derived from it. Performs no I/O. */
 @NullMarked
 package io.aplomb.monitoring.availability;
 

@@ -9,23 +9,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Puts events of many machines on one axis of time.
- *
- * <p>Events of one kernel are as far apart as its monotonic clock says, and never change places.
- * What that clock reads in wall time is the median of what the events say, so that the milliseconds
- * of single readings do not matter. Where the two clocks drift apart by a jump (somebody set the
- * time, or the machine slept) a new reading begins. Machines are compared by wall time: as well as
- * theirs agree.
- */
+/** Merges events from several machines onto one time axis. <p>Events from the same kernel boot keep the order and spacing given by its monotonic clock. The offset from that clock to wall time is the median over those events, which removes the jitter of single readings. When the offset jumps (the time was set, or the machine was suspended), a new segment with its own offset starts. Events from different machines are compared by wall time, so their order is only as accurate as the machines' clock synchronization. */
 final class AlignedClocks {
 
-    /** Clocks that are steered gently do not part that far between two events that are compared. */
+    /** Larger offset changes count as a jump: a slewed clock does not drift this far between consecutive events. */
     private static final long JUMP_NS = 500_000_000;
 
     private static final long NS_PER_MS = 1_000_000;
 
-    /** A total order, whatever the order in which events came. */
+    /** A total order that does not depend on the order of arrival. */
     private static final Comparator<Event> BY_CLOCK =
             Comparator.comparingLong((Event event) -> event.at().monotonicNs())
                     .thenComparingLong(event -> event.at().wallMs())
@@ -34,10 +26,10 @@ final class AlignedClocks {
 
     private AlignedClocks() {}
 
-    /** All events, the first first. */
+    /** Returns the distinct events with their aligned times, oldest first. */
     static List<Dated> order(Collection<Event> events) {
         Map<String, List<Event>> byBoot = new HashMap<>();
-        // one that came twice must not weigh more than others
+        // Remove duplicates, which would bias the median.
         for (Event event : new HashSet<>(events)) {
             byBoot.computeIfAbsent(event.at().boot(), _ -> new ArrayList<>()).add(event);
         }

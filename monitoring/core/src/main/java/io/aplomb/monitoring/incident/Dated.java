@@ -2,9 +2,5 @@ package io.aplomb.monitoring.incident;
 
 import io.aplomb.api.event.Event;
 
-/**
- * An event on the one axis of time that all machines share.
- *
- * @param ns since 1970
- */
+/** An event with its time on the axis shared by all machines. @param ns epoch nanoseconds */
 record Dated(long ns, Event event) {}

@@ -13,43 +13,32 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells which events belong together.
- *
- * <p>An event belongs to the incident whose trouble it ends, however long that lasted; else to the
- * latest one, if that is not over: something happened a moment ago, or something is still under
- * way. What somebody does on purpose begins anew, and so does what happens to clients that were
- * served well again. What holds neither trouble nor a change of place is no incident.
- */
+/** Groups events into incidents. <p>An event joins the incident whose condition it ends, however long that lasted. Otherwise it joins the latest incident if that is still open, that is, if its last event is recent or something is still in progress. A deliberate action starts a new incident, as does a new failure after clients had recovered. A group with neither a failure nor a service move is not an incident. */
 final class Incidents {
 
-    /** Between two events of one failover; a check every other second fails that far apart. */
+    /** Maximum gap between two events of one failover; allows for checks that run every two seconds. */
     private static final long MOMENT_NS = 5_000_000_000L;
 
-    /** Between two outages that have a cause each. */
+    /** Minimum time of good service that separates two outages with distinct causes. */
     private static final long PEACE_NS = 1_000_000_000L;
 
-    /** Probes wait no longer for an answer, unless they are told to. */
+    /** The default response timeout of probes. */
     private static final long QUESTION_NS = 1_000_000_000L;
 
-    /** For what is under way: an operation, a node that is being fenced. */
+    /** Maximum gap while something is in progress, such as an operation or fencing. */
     private static final long PATIENCE_NS = 60_000_000_000L;
 
-    /** From the words of a person to the deed. */
+    /** Maximum time from an operator's announcement to the action. */
     private static final long PREPARATION_NS = 600_000_000_000L;
 
-    /** What lasts until another event ends it. */
+    /** Kinds of event that start a condition which lasts until another event ends it. */
     private static final Set<EventKind> LASTING =
             Arrays.stream(EventKind.values())
                     .map(EventKind::ends)
                     .filter(Objects::nonNull)
                     .collect(Collectors.toUnmodifiableSet());
 
-    /**
-     * Something that lasts.
-     *
-     * @param node who tells its end; empty where any node of a cluster can
-     */
+    /** An ongoing condition. @param node the node that will report its end; empty if any cluster node can */
     private record Condition(EventKind kind, String subject, String node, String component) {
         static Condition of(EventKind kind, Event event) {
             boolean agreed = event.figures().containsKey(Figure.AGREED_MS);
@@ -62,10 +51,10 @@ final class Incidents {
 
     private Incidents() {}
 
-    /** One incident, its events in order. */
+    /** One incident, with its events in chronological order. */
     record Incident(List<Dated> events, boolean goesOn) {}
 
-    /** The incidents in a history that is in order, the first first. */
+    /** Returns the incidents in a chronologically ordered history, oldest first. */
     static List<Incident> of(List<Dated> history) {
         Incidents incidents = new Incidents();
         history.forEach(incidents::take);
@@ -109,14 +98,14 @@ final class Incidents {
         return kind == null ? null : Condition.of(kind, event);
     }
 
-    /** Events that came close together. */
+    /** Events that are close together in time; a candidate incident. */
     private static final class Group {
         private final List<Dated> events = new ArrayList<>();
         private final Set<Condition> lasting = new HashSet<>();
         private long latestNs;
         private long answeredNs;
 
-        /** Somebody said what is to come, and it has not come yet. */
+        /** Whether an action has been announced but has had no effect yet. */
         private boolean announced;
 
         void add(Dated next) {
@@ -137,7 +126,7 @@ final class Incidents {
             }
         }
 
-        /** Nobody tells the end of what lasts when who told its begin is no more. */
+        /** Drops the conditions of a process or probe that restarted or stopped, since it will never report their end. */
         void forget(Event event) {
             boolean process = event.kind() == EventKind.PROCESS_STARTED;
             boolean probe =
@@ -152,7 +141,7 @@ final class Incidents {
             }
         }
 
-        /** Clients were served well again, and now something else happens to them. */
+        /** Returns whether clients had recovered and the event starts a new failure. */
         boolean isOverFor(Dated next) {
             EventKind kind = next.event().kind();
             boolean anew =
@@ -162,10 +151,7 @@ final class Incidents {
             return anew && !isUnderWay() && answeredNs > 0 && next.ns() - answeredNs > PEACE_NS;
         }
 
-        /**
-         * An outage counts from the begin of the first question in vain: that may have been under
-         * way already when somebody did what has it fail.
-         */
+        /** Returns whether the action explains an outage that seems to precede it. An outage counts from the start of the first failed request, which may already have been in flight when the action made it fail. */
         boolean isEndOfQuestionUnderWay(Dated deed) {
             return events.stream()
                     .filter(each -> each.event().kind().weight() != Weight.ORDINARY)
@@ -175,9 +161,7 @@ final class Incidents {
                     .isPresent();
         }
 
-        /**
-         * A balancer without servers whose clients are served is cut off: that may last for ever.
-         */
+        /** Returns whether a condition is still open. Ignores a backend without servers once clients have recovered: that load balancer is isolated, which can last indefinitely. */
         private boolean isUnderWay() {
             return lasting.stream()
                     .anyMatch(each -> each.kind() != EventKind.NO_SERVER || answeredNs == 0);
@@ -190,7 +174,7 @@ final class Incidents {
             return ns - latestNs > (isUnderWay() ? PATIENCE_NS : MOMENT_NS);
         }
 
-        /** Without what was before its begin; empty when there was none. */
+        /** Returns the incident without the ordinary events that precede it; it has no events if this group is not an incident. */
         Incident incident() {
             boolean grave =
                     events.stream()
@@ -208,7 +192,7 @@ final class Incidents {
                     goesOn());
         }
 
-        /** What clients measured counts more than what a balancer thinks that is cut off. */
+        /** Returns whether the outage continues. Prefers client measurements to the view of a possibly isolated load balancer. */
         private boolean goesOn() {
             boolean measured =
                     events.stream()

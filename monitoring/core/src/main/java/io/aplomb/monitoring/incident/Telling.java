@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Makes the timeline of one incident. */
+/** Builds the timeline of one incident. */
 final class Telling {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -34,9 +34,7 @@ final class Telling {
     private final Dated cause;
     private final long beginNs;
 
-    /**
-     * @param history all that is known, for what came back later
-     */
+    /** @param history all known events, used to find recoveries after the incident */
     Telling(Incidents.Incident incident, List<Dated> history) {
         this.incident = incident;
         this.history = history;
@@ -66,7 +64,7 @@ final class Telling {
                 events.stream().map(each -> new Entry(each.ns() - beginNs, each.event())).toList());
     }
 
-    /** Somebody wanted it, and nothing broke: a last word alone says neither. */
+    /** Returns whether the change was intentional and nothing failed. A resignation alone implies neither. */
     private boolean isOrderly() {
         return first(each -> each.kind().isWanted()).isPresent()
                 && first(
@@ -77,16 +75,12 @@ final class Telling {
                         .isEmpty();
     }
 
-    /** When what an event tells of began: one that fell silent had its last word then. */
+    /** Returns when the reported condition started: for a silent peer, the time of its last message. */
     private static long sinceNs(Dated dated) {
         return dated.ns() - dated.event().figure(Figure.SILENT_MS) * NS_PER_MS;
     }
 
-    /**
-     * What is known to have been done comes before what was noticed, and what a machine says of
-     * itself before what a client saw of it. What happens after trouble was noticed is no cause of
-     * it.
-     */
+    /** Selects the cause. A known action takes precedence over a detection, and a machine's own report over a client's observation. Events after the detection of a failure cannot be its cause. */
     private Dated cause() {
         long noticedNs =
                 first(each -> each.kind().phase() == Phase.DETECTION && isTrouble(each))
@@ -123,7 +117,7 @@ final class Telling {
         Map<Phase, Dated> reached = new EnumMap<>(Phase.class);
         boolean lastWord = cause.event().figure(Figure.SILENT_MS) > 0;
         if (lastWord || cause.event().kind().phase() == Phase.CAUSE) {
-            // it was there before anybody noticed
+            // The cause precedes its detection.
             reached.put(Phase.CAUSE, new Dated(beginNs, cause.event()));
         }
         long answeredNs =
@@ -142,7 +136,7 @@ final class Telling {
         return inOrder(reached);
     }
 
-    /** Others are reached when the last that belongs to them is done. */
+    /** Returns whether the phase is reached with its first event; the others are reached with their last. */
     private static boolean isReachedAtOnce(Phase phase) {
         return phase == Phase.DETECTION || phase == Phase.DECISION;
     }
@@ -182,12 +176,12 @@ final class Telling {
                 case RESOURCE_FAILED -> outages.add(restored(each));
                 case NODE_LOST -> takenOver(event).ifPresent(outages::add);
                 default -> {
-                    // says nothing of what clients got
+                    // Not evidence of an outage.
                 }
             }
         }
         if (outages.stream().anyMatch(Outage::measured)) {
-            // of a balancer that is cut off: clients are served by another one
+            // Ignore an isolated load balancer: another one serves the clients.
             outages.removeIf(each -> each.kind() == EventKind.NO_SERVER && each.ms().isEmpty());
         }
         outages.sort(
@@ -196,9 +190,7 @@ final class Telling {
         return outages;
     }
 
-    /**
-     * What a node ran is there again when the last operation elsewhere is done; it may be nothing.
-     */
+    /** Returns the outage of a lost node's resources, which ends with the last completed operation; empty if there was no operation. */
     private Optional<Outage> takenOver(Event lost) {
         return events.stream()
                 .filter(each -> each.event().kind() == EventKind.OPERATION_DONE)
@@ -207,10 +199,7 @@ final class Telling {
                 .map(ms -> new Outage(lost.kind(), lost.subject(), ms));
     }
 
-    /**
-     * A resource that failed is there again when the last operation on it is done: stop, then
-     * start.
-     */
+    /** Returns the outage of a failed resource, which ends with the last operation on it (stop, then start). */
     private Outage restored(Dated failed) {
         OptionalLong ms =
                 events.stream()
@@ -240,7 +229,7 @@ final class Telling {
                 .findFirst();
     }
 
-    /** What is probed from before the begin to after the end, without a word about it. */
+    /** Returns the targets that were probed throughout the incident without any probe event. */
     private List<String> untroubled() {
         Map<String, EventKind> before = new TreeMap<>();
         Map<String, EventKind> after = new HashMap<>();
@@ -265,7 +254,7 @@ final class Telling {
                                         || each.getValue() == EventKind.ANSWERS_BACK)
                 .map(Map.Entry::getKey)
                 .filter(probed -> !meanwhile.contains(probed))
-                // a probe that starts anew was killed before, nobody knows when
+                // A probe that starts again was killed earlier, at an unknown time.
                 .filter(probed -> after.get(probed) != EventKind.PROBE_STARTED)
                 .toList();
     }
@@ -294,7 +283,7 @@ final class Telling {
         return absences;
     }
 
-    /** What a cluster agrees on; how a server stands is each balancer's own view. */
+    /** Returns whether the event is a cluster decision, which any node may report. Server states, in contrast, are local to each load balancer. */
     private static boolean isToldByAny(Dated dated) {
         return dated.event().figures().containsKey(Figure.AGREED_MS);
     }

@@ -13,21 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * One failover, or one change that somebody wanted, over all layers. Times are in nanoseconds since
- * its begin unless their names say otherwise.
- *
- * @param beginMs in milliseconds since 1970: the cause, as far as it is known; else the last sign
- *     of life of what was lost
- * @param orderly whether somebody wanted it
- * @param goesOn whether clients went without at the end of what is known
- * @param steps the phases it went through, in the order of time
- * @param outages what clients went without, the longest first
- * @param untroubled what probes asked for all the time, and got
- * @param requests what became of requests, as far as a proxy told it
- * @param absences what was lost, and when it came back
- * @param entries all events
- */
+/** Immutable record of one failover or planned change across all layers. Times are nanoseconds since its start unless the name says otherwise. @param beginMs the time of the cause if known, otherwise the last sign of life of the lost component, in epoch milliseconds @param orderly whether the change was intentional @param goesOn whether clients were still without service at the end of the history @param steps the phases reached, in chronological order @param outages the outages, measured ones first, then longest first @param untroubled the probe targets that responded throughout @param requests request counts, as far as a proxy reported them @param absences the lost servers and nodes, with their recovery times @param entries all events */
 public record Timeline(
         long beginMs,
         boolean orderly,
@@ -39,7 +25,6 @@ public record Timeline(
         List<Absence> absences,
         List<Entry> entries) {
 
-    /** Keeps copies. */
     public Timeline {
         steps = List.copyOf(steps);
         outages = List.copyOf(outages);
@@ -49,57 +34,35 @@ public record Timeline(
         entries = List.copyOf(entries);
     }
 
-    /** An event and when it happened. */
+    /** An event with its time relative to the start of the incident. */
     public record Entry(long atNs, Event event) {}
 
-    /**
-     * A phase.
-     *
-     * @param atNs when it was reached
-     * @param costNs since the one before
-     * @param event with which it was reached
-     */
+    /** A phase that the failover reached. @param atNs when the phase was reached @param costNs the time since the previous phase @param event the event that marks the phase */
     public record Step(Phase phase, long atNs, long costNs, Event event) {}
 
-    /**
-     * A time without good answers.
-     *
-     * @param kind with what it began
-     * @param ms how long; empty where the end is not known
-     */
+    /** A period without successful responses. @param kind the kind of event that started it @param ms the duration; empty if the end is unknown */
     public record Outage(EventKind kind, String subject, OptionalLong ms) {
 
-        /** Whether a client measured it; else it is what the events of servers let one conclude. */
+        /** Returns whether a client measured the outage, as opposed to it being inferred from server-side events. */
         public boolean measured() {
             return kind == EventKind.ANSWERS_STOPPED;
         }
     }
 
-    /**
-     * Something that was lost.
-     *
-     * @param event how it was noticed
-     * @param backMs after how many milliseconds it was there again; empty where it was not
-     */
+    /** The loss of a server or node. @param event the event that reported the loss @param backMs milliseconds until it recovered; empty if it did not */
     public record Absence(Event event, OptionalLong backMs) {}
 
-    /** The longest outage that was measured, or else concluded; empty where there was none. */
+    /** Returns the longest measured outage, otherwise the longest inferred one; empty if there was none. */
     public Optional<Outage> outage() {
         return outages.stream().findFirst();
     }
 
-    /**
-     * Whether clients asked all the time and missed nothing, whatever was away behind the balancer.
-     */
+    /** Returns whether probes ran throughout and saw no outage, whatever failed behind the load balancer. */
     public boolean costNothing() {
         return !untroubled.isEmpty() && outage().filter(Outage::measured).isEmpty();
     }
 
-    /**
-     * All incidents in a history, the first first.
-     *
-     * @param events of any number of machines, in any order; one that comes twice counts once
-     */
+    /** Returns all incidents in a history, oldest first. @param events events of any number of machines, in any order; duplicates count once */
     public static List<Timeline> of(Collection<Event> events) {
         List<Dated> history = new ArrayList<>();
         Set<Object> known = new HashSet<>();
@@ -113,7 +76,7 @@ public record Timeline(
                 .toList();
     }
 
-    /** What several nodes tell of one decision is one event. */
+    /** Returns the deduplication key. Reports of one cluster decision by several nodes have the same key. */
     private static Object identity(Event event) {
         return event.figures().containsKey(Figure.AGREED_MS)
                 ? List.of(event.kind(), event.subject(), event.text(), event.figures())

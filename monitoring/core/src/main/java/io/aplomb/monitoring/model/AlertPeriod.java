@@ -4,20 +4,7 @@ import io.aplomb.monitoring.model.Service.Invocation;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Who is told at a time, and when that is too much.
- *
- * @param label by which it is known; unique within the service
- * @param when it holds
- * @param alerts all of them, in the order of the file
- * @param every how soon the same may be told again
- * @param after how much must fail before anybody is told
- * @param upAfterMs shorter failures have no upalert
- * @param limit most alerts of one failure; 0 for any number
- * @param uncoupled {@code no_comp_alerts}: an upalert needs no alert before it
- * @param uncounted {@code alerts_dont_count}: its alerts are not in the count that people are shown
- * @param exits exit statuses that it is about
- */
+/** A {@code period} block of mon.cf: the alerts to send during a time period, and their rate limits. @param label unique name within the service @param when the times at which the period applies @param alerts all alerts, in file order @param every minimum interval before an alert is repeated @param after failure threshold for the first alert @param upAfterMs minimum outage duration for an upalert @param limit maximum alerts per outage, or 0 for no limit @param uncoupled {@code no_comp_alerts}: send an upalert even if no alert preceded it @param uncounted {@code alerts_dont_count}: exclude these alerts from the displayed count @param exits the exit statuses to which the period applies */
 public record AlertPeriod(
         String label,
         TimePeriod when,
@@ -30,22 +17,21 @@ public record AlertPeriod(
         boolean uncounted,
         Optional<ExitRange> exits) {
 
-    /** Keeps a copy. */
     public AlertPeriod {
         alerts = List.copyOf(alerts);
     }
 
-    /** On what occasion a program is called. */
+    /** Event that triggers an alert program. */
     public enum Occasion {
         /** The service fails. */
         FAILURE("alert"),
-        /** It is well again. */
+        /** The service recovers. */
         UP("upalert"),
-        /** The monitoring begins. */
+        /** Monitoring starts. */
         STARTUP("startupalert"),
-        /** Somebody says that he looks after it. */
+        /** An operator acknowledges the failure. */
         ACKNOWLEDGED("ackalert"),
-        /** Somebody wants to hear no more of it. */
+        /** An operator disables the service. */
         DISABLED("disablealert");
 
         private final String keyword;
@@ -54,51 +40,38 @@ public record AlertPeriod(
             this.keyword = keyword;
         }
 
-        /** As a mon.cf has it. */
+        /** Returns the mon.cf keyword. */
         public String keyword() {
             return keyword;
         }
     }
 
-    /**
-     * A program that tells somebody.
-     *
-     * @param exits exit statuses of the monitor for which it is called; empty for all
-     */
+    /** Alert program with its trigger. @param exits the monitor exit statuses for which it runs, or empty for all */
     public record Alert(Occasion occasion, Optional<ExitRange> exits, Invocation invocation) {}
 
-    /** Exit statuses of a monitor, both ends included. */
+    /** Inclusive range of monitor exit statuses. */
     public record ExitRange(int first, int last) {
-        /** Whether one is among them. */
+        /** Returns whether the range contains the status. */
         public boolean includes(int status) {
             return status >= first && status <= last;
         }
     }
 
-    /** What makes a repeated failure news again before its time. */
+    /** Change that causes an alert to be repeated before the {@code alertevery} interval has elapsed. */
     public enum News {
-        /** Another summary. */
+        /** The summary changed. */
         SUMMARY,
-        /** Another output. */
+        /** The output changed. */
         DETAIL,
-        /** Nothing, but that it was well meanwhile. */
+        /** The service recovered and failed again. */
         RECOVERY,
-        /** Nothing at all. */
+        /** No change overrides the interval. */
         NOTHING
     }
 
-    /**
-     * {@code alertevery}.
-     *
-     * @param ms 0 for each failure
-     */
+    /** The {@code alertevery} setting. @param ms minimum interval between alerts, or 0 to alert on every failure */
     public record Every(long ms, News unless) {}
 
-    /**
-     * {@code alertafter}: so many failures, or failures for so long, or so many within that time.
-     *
-     * @param failures 0 for any number
-     * @param ms 0 for any time
-     */
+    /** The {@code alertafter} setting: a number of failures, a failure duration, or a number of failures within a time window. @param failures 0 for any number @param ms 0 for any duration */
     public record After(int failures, long ms) {}
 }

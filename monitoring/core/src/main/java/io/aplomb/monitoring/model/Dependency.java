@@ -4,35 +4,33 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A condition on the state of services. */
+/** Boolean expression over the states of services. */
 public sealed interface Dependency {
 
-    /** That service is well. */
+    /** True if the service is up. */
     record Up(ServiceName service) implements Dependency {}
 
-    /** All of these hold. */
+    /** True if all parts are true. */
     record All(List<Dependency> parts) implements Dependency {
-        /** Keeps a copy. */
         public All {
             parts = List.copyOf(parts);
         }
     }
 
-    /** One of these holds. */
+    /** True if any part is true. */
     record Any(List<Dependency> parts) implements Dependency {
-        /** Keeps a copy. */
         public Any {
             parts = List.copyOf(parts);
         }
     }
 
-    /** This does not hold. */
+    /** Negation. */
     record Not(Dependency part) implements Dependency {}
 
-    /** {@code 1} or {@code 0}. */
+    /** The constant {@code 1} or {@code 0}. */
     record Constant(boolean holds) implements Dependency {}
 
-    /** Whether it holds, if a service is well when the predicate says so. */
+    /** Evaluates the expression, using the predicate to decide whether a service is up. */
     default boolean holds(Predicate<ServiceName> well) {
         return switch (this) {
             case Up up -> well.test(up.service());
@@ -43,7 +41,7 @@ public sealed interface Dependency {
         };
     }
 
-    /** The services that it speaks of, in its order. */
+    /** Returns the referenced services in order of appearance. */
     default Stream<ServiceName> services() {
         return switch (this) {
             case Up up -> Stream.of(up.service());

@@ -6,16 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A whole mon.cf.
- *
- * @param groups hosts by the name of their group, in the order of the file
- * @param services in the order of the file
- */
+/** Immutable model of a complete mon.cf. @param groups hosts by group name, in file order @param services in file order */
 public record MonitorConfig(
         MonitorSettings settings, Map<String, List<String>> groups, List<Service> services) {
 
-    /** Keeps copies. */
     public MonitorConfig {
         Map<String, List<String>> copy = new LinkedHashMap<>();
         groups.forEach((name, hosts) -> copy.put(name, List.copyOf(hosts)));
@@ -23,12 +17,12 @@ public record MonitorConfig(
         services = List.copyOf(services);
     }
 
-    /** The hosts of a group; none where there is no such group. */
+    /** Returns the hosts of a group, or an empty list if the group does not exist. */
     public List<String> hosts(String group) {
         return groups.getOrDefault(group, List.of());
     }
 
-    /** A service by its name. */
+    /** Returns the named service, if it exists. */
     public Optional<Service> service(ServiceName name) {
         return services.stream().filter(each -> each.name().equals(name)).findFirst();
     }

@@ -1,18 +1,6 @@
 package io.aplomb.monitoring.model;
 
-/**
- * What a mon.cf says of the monitoring as a whole. Folders are as written, empty where they are
- * not; several are divided by colons.
- *
- * @param places where its files are
- * @param randomStartMs within which the first questions are asked; -1 where it is not set
- * @param mostProcesses how many monitors run at once; 0 for any number
- * @param historyLength how many alerts and failures are kept to be shown
- * @param startupAlertsOnReset whether a reload is told as a start is
- * @param excluded when nothing is asked
- * @param facility of syslog
- * @param traps where traps come in
- */
+/** Global settings of a mon.cf. Directories are kept as written, separated by colons, and are empty if not set. @param places file and directory locations @param randomStartMs window over which the first checks are spread, or -1 if not set @param mostProcesses maximum number of concurrent monitors, or 0 for no limit @param historyLength number of alerts and failures kept for display @param startupAlertsOnReset whether a reload triggers the startup alerts @param excluded the period in which no checks run @param facility the syslog facility @param traps the listener for traps */
 public record MonitorSettings(
         Places places,
         long randomStartMs,
@@ -23,11 +11,7 @@ public record MonitorSettings(
         String facility,
         Traps traps) {
 
-    /**
-     * Files and folders.
-     *
-     * @param downtimeLog where failures are written down when they are over; empty for nowhere
-     */
+    /** File and directory locations. @param downtimeLog file to which finished outages are logged, or empty for none */
     public record Places(
             String base,
             String configuration,
@@ -39,11 +23,6 @@ public record MonitorSettings(
             String processId,
             String downtimeLog) {}
 
-    /**
-     * Where traps come in, by UDP.
-     *
-     * @param address to listen at; empty for all
-     * @param port 0 for Mon's
-     */
+    /** UDP listener for traps. @param address the bind address, or empty for all @param port 0 for Mon's default */
     public record Traps(String address, int port) {}
 }

@@ -8,23 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Something that hosts of a group do for others, and that is looked after.
- *
- * @param position of its line
- * @param description for people; may be empty
- * @param environment for its monitor and its alerts
- * @param monitor what asks; empty for a service that only hears of itself by traps
- * @param rhythm how often
- * @param excludedHosts that are not asked
- * @param allowEmptyGroup whether it is asked when no host is left
- * @param excluded when it is not asked
- * @param needs on what it depends
- * @param unackSummary whether somebody who looks after it is alerted again when the summary changes
- * @param redistribute told each result
- * @param periods when whom to alert
- * @param objective what is expected of it
- */
+/** Monitored service of a host group: a {@code service} block of mon.cf. @param position the position of its line @param description free text; may be empty @param environment variables for its monitor and alert programs @param monitor the monitor program, or empty if the service only receives traps @param rhythm check intervals and trap timeouts @param excludedHosts hosts that are not checked @param allowEmptyGroup whether the monitor runs even if no host remains @param excluded the period in which it is not checked @param needs its dependencies @param unackSummary whether a changed summary clears an acknowledgement @param redistribute program that receives every result @param periods the alert periods @param objective its availability objective */
 public record Service(
         ServiceName name,
         SourcePosition position,
@@ -41,40 +25,26 @@ public record Service(
         List<AlertPeriod> periods,
         Objective objective) {
 
-    /** Keeps copies. */
     public Service {
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         excludedHosts = Set.copyOf(excludedHosts);
         periods = List.copyOf(periods);
     }
 
-    /**
-     * A program with its words.
-     *
-     * @param withHosts whether the hosts of the group are further words
-     */
+    /** Program with its arguments. @param withHosts whether the group's hosts are appended as further arguments */
     public record Invocation(
             String program, List<String> words, boolean withHosts, SourcePosition position) {
-        /** Keeps a copy. */
         public Invocation {
             words = List.copyOf(words);
         }
 
-        /** As it is written. */
+        /** Returns the command line as written. */
         public String text() {
             return words.isEmpty() ? program : program + ' ' + String.join(" ", words);
         }
     }
 
-    /**
-     * How often a service is asked or heard of; 0 where a time is not set.
-     *
-     * @param intervalMs from one question to the next
-     * @param failureIntervalMs the same while it fails
-     * @param skewMs by which the interval is made longer or shorter at random
-     * @param trapTimeoutMs after which silence is a failure
-     * @param trapDurationMs after which a failure told by a trap is over
-     */
+    /** Check intervals and trap timeouts of a service. A value of 0 means not set. @param intervalMs time between checks @param failureIntervalMs time between checks while the service is failing @param skewMs maximum random deviation from the interval @param trapTimeoutMs time without a trap after which the service fails @param trapDurationMs time after which a failure reported by a trap is cleared */
     public record Rhythm(
             long intervalMs,
             long failureIntervalMs,
@@ -82,30 +52,17 @@ public record Service(
             long trapTimeoutMs,
             long trapDurationMs) {}
 
-    /**
-     * On what a service depends.
-     *
-     * @param alerts without which nobody is alerted
-     * @param monitor without which it is not asked
-     * @param hosts whose failing hosts are not asked
-     * @param memoryMs for how long this service counts as failing after it is well again
-     */
+    /** Dependencies of a service. @param alerts must be true for alerts to be sent @param monitor must be true for the monitor to run @param hosts services whose failing hosts are excluded from checks @param memoryMs how long this service still counts as failing after it recovers */
     public record Needs(
             Optional<Dependency> alerts,
             Optional<Dependency> monitor,
             Optional<Dependency> hosts,
             long memoryMs) {
-        /** On nothing. */
+        /** No dependencies. */
         public static final Needs NOTHING =
                 new Needs(Optional.empty(), Optional.empty(), Optional.empty(), 0);
     }
 
-    /**
-     * What is expected of a service.
-     *
-     * @param layer of the platform that it belongs to
-     * @param target share of the time in which it is to be there, below 1; 0 for none
-     * @param hosts how many of its hosts must do well for it to be there; 0 for all
-     */
+    /** Availability objective of a service. @param layer the platform layer to which it belongs @param target required fraction of uptime, below 1, or 0 for none @param hosts number of hosts that must be up for the service to be available, or 0 for all */
     public record Objective(String layer, double target, int hosts) {}
 }

@@ -2,7 +2,7 @@ package io.aplomb.monitoring.model;
 
 import java.util.Comparator;
 
-/** Names a service: {@code web:http} is the service http of the hosts in the group web. */
+/** Qualified service name: {@code web:http} is the service http of the host group web. */
 public record ServiceName(String group, String service) implements Comparable<ServiceName> {
 
     private static final Comparator<ServiceName> ORDER =
@@ -13,7 +13,7 @@ public record ServiceName(String group, String service) implements Comparable<Se
         return ORDER.compare(this, other);
     }
 
-    /** As dependencies write it. */
+    /** Returns the {@code group:service} form that dependencies use. */
     @Override
     public String toString() {
         return group + ':' + service;

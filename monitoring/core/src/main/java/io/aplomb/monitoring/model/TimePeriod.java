@@ -6,44 +6,32 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Times that come again, as Perl's Time::Period has them: {@code wd {Mon-Fri} hr {9am-4pm}}.
- *
- * @param text as it was written
- * @param parts it is any of these times; without parts it is never
- */
+/** Recurring time period in the notation of Perl's Time::Period, such as {@code wd {Mon-Fri} hr {9am-4pm}}. @param text the source text @param parts alternative sub-periods; without any, the period never matches */
 public record TimePeriod(String text, List<Part> parts) {
 
-    /** Never. */
+    /** The period that never matches. */
     public static final TimePeriod NEVER = new TimePeriod("none", List.of());
 
-    /** At any time. */
+    /** The period that always matches. */
     public static final TimePeriod ALWAYS = new TimePeriod("", List.of(new Part(Map.of())));
 
-    /** Keeps a copy. */
     public TimePeriod {
         parts = List.copyOf(parts);
     }
 
-    /** What a number counts. */
+    /** Calendar field to which a range applies. */
     public enum Scale {
-        /** The year. */
         YEAR("yr", "year", 0, 9999),
-        /** 1 is January. */
+        /** Month; 1 is January. */
         MONTH("mo", "month", 1, 12),
-        /** Of the month, each begins on a Sunday. */
+        /** Week of the month; weeks start on Sunday. */
         WEEK("wk", "week", 1, 6),
-        /** Of the year. */
         DAY_OF_YEAR("yd", "yday", 1, 366),
-        /** Of the month. */
         DAY_OF_MONTH("md", "mday", 1, 31),
-        /** 1 is Sunday. */
+        /** Day of the week; 1 is Sunday. */
         DAY_OF_WEEK("wd", "wday", 1, 7),
-        /** Of the day. */
         HOUR("hr", "hour", 0, 23),
-        /** Of the hour. */
         MINUTE("min", "minute", 0, 59),
-        /** Of the minute. */
         SECOND("sec", "second", 0, 59);
 
         private final String code;
@@ -58,22 +46,22 @@ public record TimePeriod(String text, List<Part> parts) {
             this.last = last;
         }
 
-        /** Whether somebody calls it so. */
+        /** Returns whether the name is the scale's short or long name. */
         public boolean isCalled(String name) {
             return name.equals(code) || name.equals(longName);
         }
 
-        /** Its short name. */
+        /** Returns the short name. */
         public String code() {
             return code;
         }
 
-        /** The least number. */
+        /** Returns the minimum value. */
         public int first() {
             return first;
         }
 
-        /** The greatest number. */
+        /** Returns the maximum value. */
         public int last() {
             return last;
         }
@@ -96,27 +84,22 @@ public record TimePeriod(String text, List<Part> parts) {
             return day.getValue() % 7 + 1;
         }
 
-        /** The first of the month is in week 1, whatever day it is. */
+        /** Returns the week of the month. The first day is always in week 1. */
         private static int weekOfMonth(ZonedDateTime time) {
             int firstDay = dayOfWeek(time.withDayOfMonth(1).getDayOfWeek());
             return (time.getDayOfMonth() + firstDay - 2) / 7 + 1;
         }
     }
 
-    /**
-     * Numbers, both ends included.
-     *
-     * @param from where it is greater than the other end, the range goes over the turn
-     */
+    /** Inclusive range of values. @param from the start; if it is greater than {@code to}, the range wraps around */
     public record Range(int from, int to) {
         boolean includes(int number) {
             return from <= to ? from <= number && number <= to : number >= from || number <= to;
         }
     }
 
-    /** For each scale one of its ranges holds. */
+    /** Sub-period that matches if, for every scale, one of its ranges matches. */
     public record Part(Map<Scale, List<Range>> ranges) {
-        /** Keeps a copy. */
         public Part {
             Map<Scale, List<Range>> copy = new EnumMap<>(Scale.class);
             ranges.forEach((scale, list) -> copy.put(scale, List.copyOf(list)));
@@ -135,7 +118,7 @@ public record TimePeriod(String text, List<Part> parts) {
         }
     }
 
-    /** Whether a time is in it. */
+    /** Returns whether the period contains the time. */
     public boolean includes(ZonedDateTime time) {
         return parts.stream().anyMatch(part -> part.includes(time));
     }

@@ -1,7 +1,4 @@
-/**
- * Monitored services as a mon.cf describes them: of what hosts each is asked, how often, on what it
- * depends, and who is told when. Immutable.
- */
+/** Immutable model of mon.cf: host groups, monitored services, check intervals, dependencies and alert periods. */
 @NullMarked
 package io.aplomb.monitoring.model;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/compatibility-mon.md} from the table. */
+/** Generator of {@code docs/compatibility-mon.md} from the directive table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =
@@ -15,18 +15,18 @@ public final class CompatibilityPage {
             Generated from the table of directives (`directives.tsv` of `formats`, package `mon`); a
             test compares the two. It has every directive that Mon 1.3.6 reads. A directive is
 
-            - **honoured**: it does what mon(8) says; a note tells where Mon itself does otherwise;
-            - **accepted**: it is read, has no effect, and a notice says why that is right;
-            - **refused**: the configuration is refused with the place and what to write instead.
+            - **honoured**: it does what mon(8) says; a note explains where Mon itself differs;
+            - **accepted**: it is parsed but has no effect, and a notice explains why;
+            - **refused**: the configuration is rejected, with the position and an alternative.
 
-            Whatever is in no row is refused too, with the nearest directive. Mon passes in silence
-            over lines outside of a record, such as a `service` behind a blank line; here they are
-            mistakes. [monitoring.md](monitoring.md) tells how the program is used.
+            An unlisted directive is rejected too, and the closest one is suggested. Mon silently skips
+            lines outside a record, such as a `service` after a blank line; here they are
+            errors. [monitoring.md](monitoring.md) describes how to use the program.
             """;
 
     private CompatibilityPage() {}
 
-    /** The page, in Markdown, ended by a newline. */
+    /** Returns the page as Markdown, with a trailing newline. */
     public static String render() {
         StringBuilder page = new StringBuilder(HEAD);
         for (Scope scope : Scope.values()) {

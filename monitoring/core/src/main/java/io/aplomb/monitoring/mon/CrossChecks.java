@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What is seen only when the whole file is read. */
+/** Validations that require the complete configuration, such as dependency checks. */
 final class CrossChecks {
 
     private final MonitorConfig config;
@@ -37,7 +37,7 @@ final class CrossChecks {
                         diagnostics.warning(
                                 line.position(0),
                                 line.text().length(),
-                                "nothing watches the group '%s'".formatted(group));
+                                "the group '%s' has no watch".formatted(group));
                     }
                 });
         watches.forEach(
@@ -62,9 +62,9 @@ final class CrossChecks {
             diagnostics.warning(
                     service.position(),
                     0,
-                    "%s is never asked, for it has no %s"
+                    "%s is never checked, because it has no %s"
                             .formatted(service.name(), asked ? "interval" : "monitor"),
-                    asked ? "write one, such as: interval 1m" : "write one, or take interval away");
+                    asked ? "write one, such as: interval 1m" : "add one, or remove interval");
         }
         int hosts = config.hosts(service.name().group()).size();
         if (service.objective().hosts() > hosts) {
@@ -84,7 +84,7 @@ final class CrossChecks {
                                 service.position(),
                                 0,
                                 "%s depends on itself".formatted(service.name()),
-                                "take one of the dependencies of the circle away");
+                                "remove one of the dependencies in the cycle");
                     }
                 });
     }
@@ -97,7 +97,7 @@ final class CrossChecks {
                                 diagnostics.error(
                                         service.position(),
                                         0,
-                                        "%s depends on %s, which is not there"
+                                        "%s depends on %s, which is not defined"
                                                 .formatted(service.name(), each),
                                         MonFile.advice(
                                                 each,

@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads what a service depends on. For Mon it is an expression of Perl; of that people write {@code
- * &&}, {@code ||}, {@code !}, their words, and parentheses.
- */
+/** Parser for dependency expressions. Mon evaluates them as Perl; this parser supports the commonly used subset: {@code &&}, {@code ||}, {@code !}, {@code and}, {@code or}, {@code not} and parentheses. */
 final class DependencyReader {
 
     private static final Pattern TOKEN =
@@ -21,7 +18,7 @@ final class DependencyReader {
                             + "|(and|or|not|[01])(?![a-zA-Z0-9_.:-])|(\\S))");
     private static final String SELF = "SELF";
 
-    /** Deeper ones are a mistake, and would cost the stack. */
+    /** Nesting limit that protects the stack. */
     private static final int MOST_DEPTH = 50;
 
     private final LogicalLine line;
@@ -40,16 +37,11 @@ final class DependencyReader {
         advance();
     }
 
-    /**
-     * Reads the rest of a line.
-     *
-     * @param group that {@code SELF} stands for
-     * @throws Refusal where it makes no sense
-     */
+    /** Parses the rest of a line. @param group the group that {@code SELF} denotes @throws Refusal if the expression is invalid */
     static Dependency read(LogicalLine line, int from, String group) throws Refusal {
         DependencyReader reader = new DependencyReader(line, from, group);
         if (reader.token.isEmpty()) {
-            throw reader.refusal("on what does it depend?");
+            throw reader.refusal("the dependency expression is empty");
         }
         Dependency whole = reader.any();
         if (!reader.token.isEmpty()) {
@@ -90,7 +82,7 @@ final class DependencyReader {
         return parts.size() == 1 ? parts.getFirst() : new Dependency.Any(parts);
     }
 
-    /** Services side by side are meant as a list of all that is needed. */
+    /** Parses a conjunction. Services listed without an operator are all required. */
     private Dependency all() throws Refusal {
         List<Dependency> parts = new ArrayList<>();
         parts.add(one());

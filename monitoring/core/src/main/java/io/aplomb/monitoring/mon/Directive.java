@@ -3,18 +3,14 @@ package io.aplomb.monitoring.mon;
 import io.aplomb.base.config.Status;
 import java.util.Locale;
 
-/**
- * A word of the language, and what this program does with it.
- *
- * @param note why, or what to write instead; empty where there is nothing to say
- */
+/** Directive of mon.cf, with Aplomb's support for it. @param note the reason for the status or an alternative to use; may be empty */
 public record Directive(Scope scope, String name, Status status, String note) {
 
-    /** Where a directive stands. */
+    /** Context in which a directive is valid. */
     public enum Scope {
-        /** {@code name = value}, outside of a watch. */
+        /** {@code name = value}, outside a watch. */
         VARIABLE("Global variables"),
-        /** The begin of a record. */
+        /** First line of a record. */
         RECORD("Records"),
         /** Within a service, before its periods. */
         SERVICE("Services"),

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** All directives of Mon 1.3.6. */
+/** Table of all directives of Mon 1.3.6. */
 public final class DirectiveTable {
 
     private static final String RESOURCE = "directives.tsv";
@@ -43,12 +43,12 @@ public final class DirectiveTable {
                 cells.get(3).equals("-") ? "" : cells.get(3));
     }
 
-    /** In the order of the table. */
+    /** Returns all directives in table order. */
     public static List<Directive> all() {
         return ROWS;
     }
 
-    /** Those of a scope. */
+    /** Returns the directives of a scope. */
     public static List<Directive> in(Scope scope) {
         return ROWS.stream().filter(row -> row.scope() == scope).toList();
     }
@@ -57,7 +57,7 @@ public final class DirectiveTable {
         return in(scope).stream().filter(row -> row.name().equals(name)).findFirst();
     }
 
-    /** What to say of a word that no scope named has. */
+    /** Returns a suggestion for a directive that is unknown in the given scopes. */
     static String advice(String word, List<Scope> scopes) {
         return Suggestions.advice(
                 word,

@@ -13,11 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A directive with what stands behind it.
- *
- * @param valueAt where that begins in the line
- */
+/** Directive with its value. @param valueAt offset of the value in the line */
 record Entry(LogicalLine line, String name, int valueAt) {
 
     private static final Pattern FORM = Pattern.compile("(\\w+)\\s*");
@@ -26,7 +22,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
             Pattern.compile("exit\\s*=\\s*(\\S+)\\s*", Pattern.CASE_INSENSITIVE);
     private static final String NO_HOSTS = ";;";
 
-    /** Of a line that is not empty. */
+    /** Parses a non-empty line. */
     static Entry of(LogicalLine line) {
         Matcher matcher = FORM.matcher(line.text());
         return matcher.lookingAt()
@@ -46,7 +42,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
         return Words.of(line, valueAt);
     }
 
-    /** A refusal that points to the value. */
+    /** Returns an error located at the value. */
     Refusal refusal(String message, String advice) {
         return new Refusal(
                 new Diagnostic(
@@ -67,7 +63,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
                 .orElseThrow(
                         () ->
                                 refusal(
-                                        "%s: '%s' is no time".formatted(name, text),
+                                        "%s: '%s' is not a valid time".formatted(name, text),
                                         "write a number above 0 with s, m, h or d, such as 30s or"
                                                 + " 1.5h"));
     }
@@ -75,17 +71,17 @@ record Entry(LogicalLine line, String name, int valueAt) {
     int number() throws Refusal {
         String text = value().strip();
         if (!text.matches("\\d{1,9}")) {
-            throw refusal("%s: '%s' is no number".formatted(name, text), "write it in digits");
+            throw refusal("%s: '%s' is not a number".formatted(name, text), "write it in digits");
         }
         return Integer.parseInt(text);
     }
 
-    /** {@code 1}, {@code yes}, {@code no} and their like; nothing is yes. */
+    /** Parses a boolean such as {@code 1}, {@code yes} or {@code no}. An empty value means true. */
     boolean flag() throws Refusal {
         return switch (value().strip().toLowerCase(Locale.ROOT)) {
             case "", "1", "y", "yes", "true", "on" -> true;
             case "0", "n", "no", "false", "off" -> false;
-            default -> throw refusal("%s is yes or no".formatted(name), "write yes or no");
+            default -> throw refusal("%s must be yes or no".formatted(name), "write yes or no");
         };
     }
 
@@ -93,14 +89,14 @@ record Entry(LogicalLine line, String name, int valueAt) {
         Matcher matcher = EXITS.matcher(text);
         if (!matcher.matches()) {
             throw refusal(
-                    "'%s' are no exit statuses".formatted(text), "write them as in 3 or 10-20");
+                    "'%s' is not an exit status or range".formatted(text), "write them as in 3 or 10-20");
         }
         int first = Integer.parseInt(matcher.group(1));
         String last = matcher.group(2);
         return new ExitRange(first, last == null ? first : Integer.parseInt(last));
     }
 
-    /** Behind an alert: for which exit statuses it is. */
+    /** Parses the {@code exit=} option of an alert, if present. */
     Optional<ExitRange> exitOption() throws Refusal {
         Matcher matcher = EXIT_OPTION.matcher(value());
         return matcher.lookingAt() ? Optional.of(exits(matcher.group(1))) : Optional.empty();
@@ -111,7 +107,7 @@ record Entry(LogicalLine line, String name, int valueAt) {
         return matcher.lookingAt() ? new Entry(line, name, valueAt + matcher.end()) : this;
     }
 
-    /** A program and its words. */
+    /** Parses a program and its arguments. */
     Invocation invocation() throws Refusal {
         List<Word> words = words();
         if (words.isEmpty()) {

@@ -4,23 +4,13 @@ import io.aplomb.base.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A line as Mon sees it: lines that end with a backslash go on with the next one, comments are
- * gone, and so is the space at both ends.
- *
- * @param text empty for a line that ends a record
- * @param pieces where its characters came from, in order
- */
+/** Logical line of mon.cf: continuation lines are joined, and comments and surrounding whitespace are removed. @param text empty for a blank line, which ends a record @param pieces the source positions of its parts, in order */
 record LogicalLine(String text, List<Piece> pieces) {
 
-    /**
-     * A part of it that stood on one line of the file.
-     *
-     * @param offset of its first character in the logical line
-     */
+    /** Part of a logical line that comes from one physical line. @param offset index of its first character in the logical line */
     record Piece(int offset, SourcePosition position) {}
 
-    /** Where a character of it stands in the file. */
+    /** Returns the source position of the character at the offset. */
     SourcePosition position(int offset) {
         Piece home = pieces.getFirst();
         for (Piece piece : pieces) {
@@ -33,7 +23,7 @@ record LogicalLine(String text, List<Piece> pieces) {
                 start.file(), start.line(), start.column() + offset - home.offset());
     }
 
-    /** All lines of a file that say something, and the blank ones. */
+    /** Returns the logical lines of a file, including blank ones. */
     static List<LogicalLine> of(String file, List<String> lines) {
         List<LogicalLine> all = new ArrayList<>();
         StringBuilder text = new StringBuilder();

@@ -19,10 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a mon.cf. A line that makes no sense is told, and reading goes on, so that all mistakes are
- * found at once; with one of them there is no configuration.
- */
+/** Parser for mon.cf. It continues after an invalid line so that all errors are reported at once. Any error rejects the configuration. */
 public final class MonFile {
 
     private static final Pattern VARIABLE = Pattern.compile("(\\w+)\\s*=\\s*(.*)");
@@ -38,33 +35,24 @@ public final class MonFile {
     private final Map<String, LogicalLine> watches = new LinkedHashMap<>();
     private final Map<String, LogicalLine> groupLines = new LinkedHashMap<>();
 
-    /** The record that lines belong to; null between records. */
+    /** Type of the current record, or null between records. */
     private @Nullable String record;
 
-    /** The group of that record. */
+    /** Host group of the current record. */
     private String group = "";
 
     private @Nullable ServiceDraft service;
 
     private MonFile() {}
 
-    /**
-     * What came of it.
-     *
-     * @param config empty where there are errors
-     */
+    /** Result of parsing. @param config empty if there are errors */
     public record Read(Optional<MonitorConfig> config, List<Diagnostic> diagnostics) {
-        /** Keeps a copy. */
         public Read {
             diagnostics = List.copyOf(diagnostics);
         }
     }
 
-    /**
-     * Reads a text.
-     *
-     * @param file as it is called in messages
-     */
+    /** Parses a configuration. @param file the file name to use in messages */
     public static Read read(String file, String text) {
         MonFile reader = new MonFile();
         List<String> lines = text.lines().toList();
@@ -82,7 +70,7 @@ public final class MonFile {
                 reader.diagnostics.all());
     }
 
-    /** A watch without a hostgroup is one of a host, as Mon has it; traps need no host at all. */
+    /** Treats a watch without a hostgroup as a single host, as Mon does. Services that only receive traps need no host. */
     private void nameHost(String watched, LogicalLine line) {
         if (groups.putIfAbsent(watched, List.of(watched)) == null
                 && services.values().stream()
@@ -90,7 +78,7 @@ public final class MonFile {
             diagnostics.notice(
                     line.position(0),
                     line.text().length(),
-                    "there is no hostgroup '%s': it is taken for a host".formatted(watched));
+                    "there is no hostgroup '%s': it is treated as a host name".formatted(watched));
         }
     }
 
@@ -132,16 +120,16 @@ public final class MonFile {
         }
     }
 
-    /** Mon passes over such lines in silence; what they say would be missing. */
+    /** Returns an error for a line outside a record. Mon silently ignores such lines, losing their settings. */
     private static Refusal stray(Entry entry) {
         boolean cut =
                 DirectiveTable.find(Scope.SERVICE, entry.name()).isPresent()
                         || DirectiveTable.find(Scope.PERIOD, entry.name()).isPresent();
         return refusal(
                 entry,
-                "'%s' stands outside of a record".formatted(entry.name()),
+                "'%s' is outside a record".formatted(entry.name()),
                 cut
-                        ? "a blank line has ended the watch before it: take that line away"
+                        ? "a blank line ended the preceding watch: remove that line"
                         : "a line begins with hostgroup, watch, or a variable and '='");
     }
 
@@ -152,7 +140,7 @@ public final class MonFile {
         String[] words = entry.value().split("\\s+");
         if (!words[0].matches(TAG)) {
             throw entry.refusal(
-                    "'%s' is no name of a group".formatted(words[0]),
+                    "'%s' is not a valid group name".formatted(words[0]),
                     "names have letters, digits, '.', '-' and '_'");
         }
         group = words[0];
@@ -163,7 +151,7 @@ public final class MonFile {
         } else if (record.equals("watch")) {
             if (watches.putIfAbsent(group, entry.line()) != null) {
                 throw entry.refusal(
-                        "the group '%s' has a watch already".formatted(group),
+                        "the group '%s' already has a watch".formatted(group),
                         "put all services of a group into one watch");
             }
         }
@@ -210,7 +198,7 @@ public final class MonFile {
         String name = entry.value().strip();
         if (!name.matches(TAG)) {
             throw entry.refusal(
-                    "'%s' is no name of a service".formatted(name),
+                    "'%s' is not a valid service name".formatted(name),
                     "names have letters, digits, '.', '-' and '_'");
         }
         ServiceName full = new ServiceName(group, name);
@@ -218,7 +206,7 @@ public final class MonFile {
         service = draft;
         if (services.putIfAbsent(full, draft) != null) {
             throw entry.refusal(
-                    "the group '%s' has a service '%s' already".formatted(group, name),
+                    "the group '%s' already has a service '%s'".formatted(group, name),
                     "give it another name");
         }
     }
@@ -231,12 +219,12 @@ public final class MonFile {
         String name = labelled ? label.group(1) : entry.value();
         if (!service.begin(new PeriodDraft(name, when))) {
             throw entry.refusal(
-                    "the service has a period '%s' already".formatted(name),
+                    "the service already has a period '%s'".formatted(name),
                     "give one of them a label, as in: period SECOND: " + when.text());
         }
     }
 
-    /** A directive by the table; where it is not in it, it is refused with the nearest one. */
+    /** Looks up a directive. Rejects an unknown one and suggests the closest. */
     private Directive known(Entry entry, Scope scope) throws Refusal {
         Optional<Directive> directive = DirectiveTable.find(scope, entry.name());
         if (directive.isPresent()) {
@@ -257,17 +245,17 @@ public final class MonFile {
         }
         throw refusal(
                 entry,
-                "there is no '%s'".formatted(entry.name()),
+                "unknown directive '%s'".formatted(entry.name()),
                 scope == Scope.VARIABLE
                         ? DirectiveTable.advice(entry.name(), List.of(scope))
                         : DirectiveTable.advice(
                                 entry.name(), List.of(Scope.SERVICE, Scope.PERIOD)));
     }
 
-    /** Tells what the table has to say about a directive without effect. */
+    /** Reports a directive that is unsupported or has no effect. */
     private void said(Entry entry, Directive directive) throws Refusal {
         if (directive.status() == Status.REFUSED) {
-            throw refusal(entry, "'%s' is not honoured".formatted(entry.name()), directive.note());
+            throw refusal(entry, "'%s' is not supported".formatted(entry.name()), directive.note());
         }
         if (directive.status() == Status.ACCEPTED) {
             diagnostics.notice(
@@ -281,7 +269,7 @@ public final class MonFile {
         return directive.status().isEffective();
     }
 
-    /** A refusal that points to the directive. */
+    /** Returns an error located at the directive. */
     private static Refusal refusal(Entry entry, String message, String advice) {
         return new Refusal(
                 new Diagnostic(
@@ -293,7 +281,7 @@ public final class MonFile {
                         advice));
     }
 
-    /** What to say of a service that nobody has described. */
+    /** Returns a suggestion for an undefined service. */
     static String advice(ServiceName unknown, List<ServiceName> known) {
         return Suggestions.advice(
                 unknown.toString(), known.stream().map(ServiceName::toString).toList());

@@ -5,10 +5,7 @@ import io.aplomb.monitoring.model.Service.Objective;
 import java.math.BigDecimal;
 import java.util.Map;
 
-/**
- * What is expected of a service. Mon has no words for that, but any variable of a service's
- * environment is one to Mon, too; so the file stays one that Mon reads.
- */
+/** Parser for a service's availability objective. Mon has no directives for this, so the settings are {@code APLOMB_*} environment variables, which keeps the file valid for Mon. */
 final class ObjectiveReader {
 
     private static final String PREFIX = "APLOMB_";
@@ -17,7 +14,7 @@ final class ObjectiveReader {
     private static final String HOSTS = "APLOMB_HOSTS";
     private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
 
-    /** The layer of a service that names none, by the begin of its monitor's name. */
+    /** Default layer of a service, by the base name of its monitor. */
     private static final Map<String, String> LAYERS =
             Map.ofEntries(
                     Map.entry("fping", "network"),
@@ -45,8 +42,8 @@ final class ObjectiveReader {
             case HOSTS -> {
                 if (!value.strip().matches("[1-9]\\d{0,4}")) {
                     throw entry.refusal(
-                            HOSTS + ": '%s' is no number of hosts".formatted(value),
-                            "write how many hosts must do well for the service to be there");
+                            HOSTS + ": '%s' is not a number of hosts".formatted(value),
+                            "write how many hosts must be up for the service to be available");
                 }
                 hosts = Integer.parseInt(value.strip());
             }
@@ -69,7 +66,7 @@ final class ObjectiveReader {
             }
         }
         throw entry.refusal(
-                TARGET + ": '%s' is no availability".formatted(value),
+                TARGET + ": '%s' is not a valid availability".formatted(value),
                 "write it in percent, above 0 and below 100, such as 99.9%");
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A period while it is read. */
+/** Mutable alert period under construction. */
 final class PeriodDraft {
 
     private final String label;
@@ -39,11 +39,7 @@ final class PeriodDraft {
         return label;
     }
 
-    /**
-     * Takes a directive of a period.
-     *
-     * @param intervalMs of the service, as far as it is known
-     */
+    /** Applies a directive of the period. @param intervalMs the service's interval, as parsed so far */
     void take(Entry entry, long intervalMs) throws Refusal {
         switch (entry.name()) {
             case "alertevery" -> every = every(entry);
@@ -79,8 +75,7 @@ final class PeriodDraft {
                     default ->
                             throw entry.refusal(
                                     "alertevery: '%s' is not known".formatted(words[1]),
-                                    "behind the time may stand observe_detail, ignore_summary or"
-                                            + " strict");
+                                    "the time may be followed by observe_detail, ignore_summary or strict");
                 };
         return new Every(entry.timeMs(words[0]), news);
     }
@@ -90,13 +85,13 @@ final class PeriodDraft {
         boolean counted = words[0].matches("\\d{1,6}");
         if (words.length > (counted ? 2 : 1)) {
             throw entry.refusal(
-                    "alertafter: this is too much", "write a number, a time, or both: 3 30m");
+                    "alertafter: too many arguments", "write a number, a time, or both: 3 30m");
         }
         int failures = counted ? Integer.parseInt(words[0]) : 0;
         long ms = !counted ? entry.timeMs(words[0]) : words.length > 1 ? entry.timeMs(words[1]) : 0;
         if (counted && ms > 0 && (failures - 1) * intervalMs >= ms) {
             throw entry.refusal(
-                    "alertafter: %d failures never fall into that time".formatted(failures),
+                    "alertafter: %d failures cannot occur within that time".formatted(failures),
                     "the interval is %d s: allow more than %d s"
                             .formatted(intervalMs / 1000, (failures - 1) * intervalMs / 1000));
         }

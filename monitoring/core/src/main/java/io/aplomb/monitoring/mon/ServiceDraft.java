@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A service while it is read. */
+/** Mutable service under construction. */
 final class ServiceDraft {
 
     private final ServiceName name;
@@ -47,9 +47,7 @@ final class ServiceDraft {
     private @Nullable Dependency monitorDepend;
     private @Nullable Dependency hostDepend;
 
-    /**
-     * @param defaults that the global variables set
-     */
+    /** Creates a draft. @param defaults the defaults set by global variables */
     ServiceDraft(ServiceName name, SourcePosition position, Defaults defaults) {
         this.name = name;
         this.position = position;
@@ -58,20 +56,20 @@ final class ServiceDraft {
         this.unackSummary = defaults.unackSummary();
     }
 
-    /** What services have that do not say otherwise. */
+    /** Global defaults for services. */
     record Defaults(String dependencyBehaviour, long memoryMs, boolean unackSummary) {}
 
     ServiceName name() {
         return name;
     }
 
-    /** Takes {@code NAME=value}. */
+    /** Applies a {@code NAME=value} line. */
     void environment(String variable, String value, Entry entry) throws Refusal {
         environment.put(variable, value);
         objective.take(variable, value, entry);
     }
 
-    /** Takes a directive that stands before the periods. */
+    /** Applies a directive that precedes the periods. */
     void take(Entry entry) throws Refusal {
         switch (entry.name()) {
             case "interval" -> intervalMs = entry.timeMs();
@@ -97,13 +95,13 @@ final class ServiceDraft {
         }
     }
 
-    /** {@code a}, {@code m} or {@code hm}. */
+    /** Parses {@code dep_behavior}: {@code a}, {@code m} or {@code hm}. */
     static String behaviour(Entry entry) throws Refusal {
         String value = entry.value().strip();
         if (!value.equals("a") && !value.equals("m") && !value.equals("hm")) {
             throw entry.refusal(
                     "dep_behavior: '%s' is not known".formatted(value),
-                    "a holds alerts back, m the monitor, hm the hosts that fail");
+                    "a suppresses alerts, m suppresses the monitor, hm excludes failing hosts");
         }
         return value;
     }
@@ -112,14 +110,14 @@ final class ServiceDraft {
         return DependencyReader.read(entry.line(), entry.valueAt(), name.group());
     }
 
-    /** Begins a period; false where its label is taken. */
+    /** Starts a period. Returns false if its label is already in use. */
     boolean begin(PeriodDraft period) {
         boolean taken = periods.stream().anyMatch(each -> each.label().equals(period.label()));
         periods.add(period);
         return !taken;
     }
 
-    /** The period that directives belong to now. */
+    /** Returns the period to which directives currently apply. */
     Optional<PeriodDraft> period() {
         return periods.isEmpty() ? Optional.empty() : Optional.of(periods.getLast());
     }
@@ -140,7 +138,7 @@ final class ServiceDraft {
                 memoryMs);
     }
 
-    /** The plain one comes first where it has that behaviour. */
+    /** Returns the plain {@code depend} if it has this behaviour, otherwise the specific dependency. */
     private Optional<Dependency> dependency(String behaviour, @Nullable Dependency own) {
         return Optional.ofNullable(
                 depend != null && dependencyBehaviour.equals(behaviour) ? depend : own);

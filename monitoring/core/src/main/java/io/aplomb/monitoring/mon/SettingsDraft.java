@@ -8,7 +8,7 @@ import io.aplomb.monitoring.model.TimePeriod;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Global variables while they are read. */
+/** Mutable global settings under construction. */
 final class SettingsDraft {
 
     private static final int HISTORY_LENGTH = 100;
@@ -64,7 +64,7 @@ final class SettingsDraft {
     private static int port(Entry entry) throws Refusal {
         int port = entry.number();
         if (port < 1 || port > LARGEST_PORT) {
-            throw entry.refusal("%d is no port".formatted(port), "ports go from 1 to 65535");
+            throw entry.refusal("%d is not a valid port".formatted(port), "ports go from 1 to 65535");
         }
         return port;
     }

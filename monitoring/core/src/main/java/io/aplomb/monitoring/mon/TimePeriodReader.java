@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the times of Perl's Time::Period, of which periods are made. */
+/** Parser for time periods in the notation of Perl's Time::Period. */
 final class TimePeriodReader {
 
     private static final Pattern SCALE = Pattern.compile("\\s*([a-z]*)\\s*\\{([^{}]*)\\}\\s*");
@@ -40,11 +40,7 @@ final class TimePeriodReader {
         this.from = from;
     }
 
-    /**
-     * Reads the rest of a line.
-     *
-     * @throws Refusal where Mon would call it malformed
-     */
+    /** Parses the rest of a line. @throws Refusal if Mon would consider it malformed */
     static TimePeriod read(LogicalLine line, int from) throws Refusal {
         return new TimePeriodReader(line, from).read();
     }
@@ -75,7 +71,7 @@ final class TimePeriodReader {
         int at = 0;
         while (at < text.length() || ranges.isEmpty()) {
             if (!matcher.find(at) || matcher.start() != at) {
-                throw refusal(offset + at, "this is no time period", EXAMPLE);
+                throw refusal(offset + at, "invalid time period", EXAMPLE);
             }
             String name = matcher.group(1);
             int nameAt = offset + matcher.start(1);
@@ -87,7 +83,7 @@ final class TimePeriodReader {
                                     () ->
                                             refusal(
                                                     nameAt,
-                                                    "'%s' is no scale of time".formatted(name),
+                                                    "unknown time scale '%s'".formatted(name),
                                                     "scales are yr, mo, wk, yd, md, wd, hr, min"
                                                             + " and sec"));
             ranges.computeIfAbsent(scale, _ -> new ArrayList<>())
@@ -123,8 +119,8 @@ final class TimePeriodReader {
         if (value < scale.first() || value > scale.last()) {
             throw refusal(
                     offset,
-                    "'%s' is no value of %s".formatted(word, scale.code()),
-                    "it goes from %d to %d".formatted(scale.first(), scale.last()));
+                    "'%s' is not a valid value for %s".formatted(word, scale.code()),
+                    "the range is %d to %d".formatted(scale.first(), scale.last()));
         }
         return value;
     }
@@ -133,7 +129,7 @@ final class TimePeriodReader {
         return word.matches("\\d{1,4}") ? Optional.of(Integer.valueOf(word)) : Optional.empty();
     }
 
-    /** By its first letters; more of them do no harm. */
+    /** Matches a name by its first letters and ignores any further ones. */
     private static Optional<Integer> named(String word, List<String> names) {
         return names.stream()
                 .filter(word::startsWith)

@@ -7,14 +7,14 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Mon's times: {@code 30s}, {@code 5m}, {@code 1.5h}, {@code 1d}. */
+/** Parser for Mon's durations, such as {@code 30s}, {@code 5m}, {@code 1.5h} and {@code 1d}. */
 public final class TimeValue {
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)([dhms])");
 
     private TimeValue() {}
 
-    /** Milliseconds; empty where it is none, or nothing is left of it. */
+    /** Returns milliseconds, or empty if the text is invalid or rounds to zero. */
     public static OptionalLong ms(String text) {
         Matcher matcher = FORM.matcher(text.toLowerCase(Locale.ROOT));
         if (!matcher.matches()) {

@@ -7,7 +7,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line in words, with the quotes of a shell as Perl's Text::ParseWords reads them. */
+/** Tokenizer for a mon.cf line, with shell quoting as in Perl's Text::ParseWords. */
 final class Words {
 
     private final LogicalLine line;
@@ -20,11 +20,7 @@ final class Words {
         this.at = from;
     }
 
-    /**
-     * The words from an offset on.
-     *
-     * @throws Refusal for a quote without its end
-     */
+    /** Returns the tokens from an offset. @throws Refusal for an unterminated quote */
     static List<Word> of(LogicalLine line, int from) throws Refusal {
         Words words = new Words(line, from);
         List<Word> all = new ArrayList<>();
@@ -63,7 +59,7 @@ final class Words {
         SourcePosition opening = line.position(at++);
         while (at < text.length() && text.charAt(at) != quote) {
             if (text.charAt(at) == '\\' && at + 1 < text.length()) {
-                // within single quotes a backslash stays, and keeps a quote from being the end
+                // Inside single quotes a backslash is kept, but still escapes the closing quote.
                 if (quote == '\'') {
                     word.append('\\');
                 }
@@ -73,7 +69,7 @@ final class Words {
         }
         if (at >= text.length()) {
             throw new Refusal(
-                    Diagnostic.error(opening, "a quote without its end")
+                    Diagnostic.error(opening, "unterminated quote")
                             .suggesting("write a second " + quote + " where the word ends"));
         }
         at++;

@@ -1,7 +1,4 @@
-/**
- * The language of Mon: mon.cf, version 1.3.6, whole. {@link io.aplomb.monitoring.mon.MonFile} reads
- * it.
- */
+/** Parser for the complete mon.cf syntax of Mon 1.3.6. The entry point is {@link io.aplomb.monitoring.mon.MonFile}. */
 @NullMarked
 package io.aplomb.monitoring.mon;
 

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who is told of something, by the section "Alert decision logic" of mon(8). Notes in the service
- * what was told.
- */
+/** Implementation of the "Alert decision logic" section of mon(8). Selects the alerts to run for an event and records them in the service's state. */
 final class AlertRules {
 
     private final Live live;
@@ -23,9 +20,7 @@ final class AlertRules {
     private final Now now;
     private final long nowMs;
 
-    /**
-     * @param hosts of the group, without those that nobody wants to hear of
-     */
+    /** Creates the rules for one service at one instant. @param hosts the group's hosts, excluding disabled ones */
     AlertRules(Live live, List<String> hosts, Now now) {
         this.live = live;
         this.hosts = hosts;
@@ -33,14 +28,7 @@ final class AlertRules {
         this.nowMs = now.ms();
     }
 
-    /**
-     * What there is to tell.
-     *
-     * @param kind {@code failure}, {@code trap}, {@code up} and so on
-     * @param flag by which the program is told the kind, too
-     * @param exit null where no monitor has ended
-     * @param text for the program to read
-     */
+    /** Event that may trigger alerts. @param kind the alert type, such as {@code failure}, {@code trap} or {@code up} @param flag the command-line flag that passes the type to the alert program @param exit the monitor's exit status, or null if there is none @param text the standard input for the alert program */
     record Occurrence(
             Occasion occasion, String kind, String flag, @Nullable Integer exit, String text) {
 
@@ -72,7 +60,7 @@ final class AlertRules {
             return new Occurrence(Occasion.DISABLED, "disable", "-D", null, author);
         }
 
-        /** To see whether alerts work. */
+        /** Returns an event for testing alerts. */
         static Occurrence test(Occasion occasion, int exit) {
             Occurrence real =
                     switch (occasion) {
@@ -86,7 +74,7 @@ final class AlertRules {
         }
     }
 
-    /** The alerts of all periods that are to be called. */
+    /** Returns the alerts that are due in all periods, and records them as sent. */
     List<Effect> tell(Occurrence what) {
         List<Effect> calls = new ArrayList<>();
         for (AlertPeriod period : live.service.periods()) {
@@ -101,7 +89,7 @@ final class AlertRules {
         return calls;
     }
 
-    /** The alerts of a period for an occasion, whatever was told. */
+    /** Returns a period's alerts for an event, ignoring rate limits. */
     List<Effect> calls(AlertPeriod period, Occurrence what) {
         return period.alerts().stream()
                 .filter(alert -> alert.occasion() == what.occasion())
@@ -162,7 +150,7 @@ final class AlertRules {
         };
     }
 
-    /** Whether it has failed often or long enough. */
+    /** Returns whether the {@code alertafter} threshold has been reached. */
     private boolean isEnough(AlertPeriod period) {
         After after = period.after();
         if (after.ms() == 0) {
@@ -185,7 +173,7 @@ final class AlertRules {
         live.told.put(period.label(), told);
     }
 
-    /** Others than failures are no part of the count. */
+    /** Records a sent alert. Only failure alerts are counted. */
     private void noteTold(AlertPeriod period, Occurrence what) {
         if (what.occasion() == Occasion.FAILURE) {
             Told told = live.told(period.label());
@@ -193,7 +181,7 @@ final class AlertRules {
         }
     }
 
-    /** All is well: the next failure is a new one. */
+    /** Resets the alert history after a success, so that the next failure starts a new outage. */
     static void forget(Live live) {
         for (AlertPeriod period : live.service.periods()) {
             Told told = live.told(period.label());
@@ -202,7 +190,7 @@ final class AlertRules {
         }
     }
 
-    /** Another summary is another failure for who looked after the first one. */
+    /** Clears the acknowledgement and the thresholds, because a changed summary counts as a new failure. */
     static void startAnew(Live live) {
         live.acknowledged = "";
         live.failures = 1;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** All services as they are, and what is to be done about them. */
+/** Current state of all services, and the queue of effects that have not yet been returned. Not thread-safe. */
 final class Board {
 
     final MonitorConfig config;
@@ -30,18 +30,14 @@ final class Board {
         effects.add(effect);
     }
 
-    /** What was added since it was asked last. */
+    /** Returns and clears the queued effects. */
     List<Effect> taken() {
         List<Effect> all = List.copyOf(effects);
         effects.clear();
         return all;
     }
 
-    /**
-     * Whether a dependency of a service holds; of none it does.
-     *
-     * @param sort which of its dependencies; those of the services needed count, too
-     */
+    /** Returns whether a dependency of the service is satisfied, or true if it has none. @param sort selects the kind of dependency, which is evaluated transitively */
     boolean holds(Live live, Function<Needs, Optional<Dependency>> sort, Now now) {
         return sort.apply(live.service.needs())
                 .map(each -> each.holds(needed -> isWell(needed, sort, now)))
@@ -56,7 +52,7 @@ final class Board {
                 && holds(live, sort, now);
     }
 
-    /** The hosts of its group that are asked now. */
+    /** Returns the hosts of the service's group that should be checked now. */
     List<String> askedHosts(Live live) {
         List<String> hosts = new ArrayList<>(switches.hosts(live.service.name().group()));
         hosts.removeAll(live.service.excludedHosts());
@@ -72,7 +68,7 @@ final class Board {
         return new AlertRules(live, switches.hosts(live.service.name().group()), now);
     }
 
-    /** Tells those who are to be told, if anybody is. */
+    /** Queues the alerts that are due, unless monitoring is stopped or the service is disabled. */
     void tell(Live live, Occurrence what, Now now) {
         if (switches.isRunning() && !switches.isDisabled(live)) {
             rules(live, now).tell(what).forEach(this::add);
@@ -86,7 +82,7 @@ final class Board {
                 .ifPresent(alert -> add(rules(live, now).call(alert, what)));
     }
 
-    /** What was measured. A maintenance counts as one, however the service is meanwhile. */
+    /** Records a measured state. A disabled service counts as planned maintenance, whatever its actual state. */
     void measured(Live live, Presence presence) {
         Presence counted = switches.isDisabled(live) ? Presence.PLANNED : presence;
         if (live.presence != counted) {

@@ -8,37 +8,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is to be done, in the order given. */
+/** Action that the caller must perform, in the order returned. */
 public sealed interface Effect {
 
-    /**
-     * Run a monitor, and say what came of it.
-     *
-     * @param hosts further words for it
-     * @param environment beside that of the process
-     */
+    /** Runs a monitor, whose result the caller must report back. @param hosts additional arguments @param environment variables to add to the process's environment */
     record Ask(
             Service service,
             Invocation monitor,
             List<String> hosts,
             Map<String, String> environment)
             implements Effect {
-        /** Keeps copies. */
         public Ask {
             hosts = List.copyOf(hosts);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         }
     }
 
-    /**
-     * Run an alert.
-     *
-     * @param kind what Mon calls {@code MON_ALERTTYPE}
-     * @param flag that tells the kind in the words; empty for none
-     * @param hosts of the group
-     * @param atMs since 1970
-     * @param input for the program to read; its first line is the summary
-     */
+    /** Runs an alert program. @param kind the value of {@code MON_ALERTTYPE} @param flag the command-line flag for that type, or empty @param hosts the group's hosts @param atMs the time in epoch milliseconds @param input the program's standard input, whose first line is the summary */
     record Tell(
             ServiceName service,
             String kind,
@@ -49,30 +35,25 @@ public sealed interface Effect {
             Map<String, String> environment,
             String input)
             implements Effect {
-        /** Keeps copies. */
         public Tell {
             hosts = List.copyOf(hosts);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         }
     }
 
-    /** From now on the service is there, or is not. */
+    /** Records a change in a service's availability. */
     record Measured(ServiceName service, Presence presence, String summary) implements Effect {}
 
-    /**
-     * A service fails, once more perhaps.
-     *
-     * @param text group, service, second and summary, as Mon writes them
-     */
+    /** Records a failed check, which may repeat an earlier failure. @param text group, service, epoch second and summary, in Mon's format */
     record Failed(String text) implements Effect {}
 
-    /** A failure is over. */
+    /** Records the end of an outage. */
     record Recovered(ServiceName service, long firstFailureMs, long intervalMs, String summary)
             implements Effect {}
 
-    /** Somebody reads the log. */
+    /** Writes a log message. */
     record Log(boolean warning, String text) implements Effect {}
 
-    /** An answer to who wanted something. */
+    /** Replies to an operator's command. */
     record Reply(boolean done, String text) implements Effect {}
 }

@@ -6,14 +6,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which hosts a summary speaks of. Monitors begin their output with the names of those that fail.
- */
+/** Extracts the failing hosts from a summary. By convention, monitors list them on the first line of their output. */
 final class Hosts {
 
     private Hosts() {}
 
-    /** Those of the hosts that are named, alone or with a port or a remark behind them. */
+    /** Returns the hosts that the summary names, with or without a trailing port or remark. */
     static List<String> named(@Nullable String summary, List<String> hosts) {
         if (summary == null) {
             return List.of();
@@ -30,7 +28,7 @@ final class Hosts {
         return colon < 0 ? word : word.substring(0, colon);
     }
 
-    /** Whether a service that fails is there nevertheless, for enough of its hosts do well. */
+    /** Returns the availability of a failing service, which is still up if enough of its hosts are healthy. */
     static Presence presence(Live live, List<String> asked) {
         int needed = live.service.objective().hosts();
         int failing = named(live.summary, asked).size();

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A service as it is now. For one thread. */
+/** Mutable runtime state of one service. Not thread-safe. */
 final class Live {
 
     final Service service;
@@ -26,18 +26,18 @@ final class Live {
     boolean disabled;
     final Map<String, Told> told;
 
-    /** When it was well again; what depends on it may remember. */
+    /** Time of the last recovery, for the dependency memory. */
     long wellAgainMs;
 
-    /** Whether what its alerts depend on was well at its last answer. */
+    /** Whether the alert dependencies were satisfied at the last result. */
     boolean dependenciesHold = true;
 
-    /** For whom a trap was that this service took for another; empty for none. */
+    /** Intended recipient of a trap that this service received as the default, or empty. */
     String intended = "";
 
     Presence presence = Presence.UNKNOWN;
 
-    /** Ticks at which it is asked, its silence is a failure, its failure told by a trap is over. */
+    /** Monotonic deadlines for the next check, the trap timeout and the end of the trap duration. */
     long dueMs;
 
     long silentMs = Long.MAX_VALUE;
@@ -93,13 +93,13 @@ final class Live {
         return told.getOrDefault(period, Told.NOTHING);
     }
 
-    /** Mon asks at another pace while a service fails. */
+    /** Returns the check interval. As in Mon, another one may apply while the service is failing. */
     long intervalMs() {
         long failing = service.rhythm().failureIntervalMs();
         return status == Status.FAIL && failing > 0 ? failing : service.rhythm().intervalMs();
     }
 
-    /** The first line; what scripts and people are shown where it says nothing. */
+    /** Returns the first line of the output, or a placeholder if that line is blank. */
     static String summary(String output) {
         int end = output.indexOf('\n');
         String first = end < 0 ? output : output.substring(0, end);

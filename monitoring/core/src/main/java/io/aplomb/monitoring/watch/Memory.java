@@ -4,21 +4,15 @@ import io.aplomb.monitoring.model.ServiceName;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What the monitoring knows across reloads and restarts.
- *
- * @param disabledHosts that nobody asks and nobody hears of
- * @param disabledWatches groups whose services alert nobody
- */
+/** Immutable monitoring state that survives reloads and restarts. @param disabledHosts hosts that are excluded from checks and alerts @param disabledWatches groups whose services send no alerts */
 public record Memory(
         Map<ServiceName, Remembered> services,
         Set<String> disabledHosts,
         Set<String> disabledWatches) {
 
-    /** Of a first start. */
+    /** The state at the first start. */
     public static final Memory NONE = new Memory(Map.of(), Set.of(), Set.of());
 
-    /** Keeps copies. */
     public Memory {
         services = Map.copyOf(services);
         disabledHosts = Set.copyOf(disabledHosts);

@@ -11,11 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the monitoring knows, as text: a line for each service and each thing that is switched off,
- * fields divided by tabs. What cannot be read is passed over, for a start without a memory is
- * better than none.
- */
+/** Text codec for the persistent monitoring state, with one line of tab-separated fields per service and per disabled host or group. Unreadable lines are skipped, because starting with partial state is better than not starting. */
 public final class MemoryText {
 
     private static final String SERVICE = "service";
@@ -23,12 +19,12 @@ public final class MemoryText {
     private static final String WATCH = "watch";
     private static final String PERIOD = "period ";
 
-    /** Longer outputs are cut: they are only compared and shown. */
+    /** Longer output is truncated, since it is only compared and displayed. */
     private static final int MOST_CHARS = 16_384;
 
     private MemoryText() {}
 
-    /** Writes it. */
+    /** Encodes the state. */
     public static String write(Memory memory) {
         StringBuilder text = new StringBuilder();
         memory.disabledHosts().stream().sorted().forEach(host -> line(text, HOST, host));
@@ -88,7 +84,7 @@ public final class MemoryText {
         }
     }
 
-    /** Reads it. */
+    /** Decodes the state. */
     public static Memory read(String text) {
         Map<ServiceName, Remembered> services = new HashMap<>();
         Set<String> hosts = new HashSet<>();

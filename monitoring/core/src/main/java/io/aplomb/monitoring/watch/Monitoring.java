@@ -13,16 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All services of a mon.cf. What happens comes in by {@link #on}, which says what is to be done;
- * {@link #nextMs} says when time itself is news. For one thread.
- *
- * <p>A service that is to be asked may be held back, by an excluded period, by what its monitor
- * depends on, or by too many monitors at once; then it is looked at again each second.
- */
+/** State machine for all services of a mon.cf. {@link #on} takes an input and returns effects, and {@link #nextMs} returns the time of the next tick. Not thread-safe. <p>A due check can be postponed by an excluded period, a monitor dependency or the process limit. It is then reconsidered every second. */
 public final class Monitoring {
 
-    /** First questions without {@code randstart} fall into this time. */
+    /** Window over which the first checks are spread if {@code randstart} is not set. */
     private static final long FIRST_QUESTIONS_MS = 5_000;
 
     private static final long LOOK_AGAIN_MS = 1_000;
@@ -34,12 +28,7 @@ public final class Monitoring {
     private final Orders orders;
     private final Random random;
 
-    /**
-     * Begins, or goes on after a reload or a restart.
-     *
-     * @param memory of before
-     * @param seed of all that is random
-     */
+    /** Starts monitoring, or resumes it after a reload or restart. @param memory the previously saved state @param seed the seed for all random choices */
     public Monitoring(MonitorConfig config, Memory memory, Now now, long seed) {
         this.board = new Board(config, memory);
         this.results = new Results(board);
@@ -58,17 +47,17 @@ public final class Monitoring {
         }
     }
 
-    /** Tells that the monitoring begins. */
+    /** Returns the startup alerts. */
     public List<Effect> startupAlerts(Now now) {
         board.services.values().forEach(live -> board.tell(live, Occurrence.startup(), now));
         return board.taken();
     }
 
-    /** What is to be done about something. */
+    /** Handles an input and returns the resulting effects. */
     public List<Effect> on(Input input, Now now) {
         switch (input) {
             case Input.Tick _ -> {
-                // all that time brings is looked at below
+                // Deadlines are processed below for every input.
             }
             case Input.Answered answer -> answered(answer, now);
             case Input.Trapped trap -> trapped(trap, now);
@@ -84,26 +73,26 @@ public final class Monitoring {
         return board.taken();
     }
 
-    /** What must not be forgotten. */
+    /** Returns the state to persist. */
     public Memory memory() {
         Map<ServiceName, Remembered> all = new LinkedHashMap<>();
         board.services.forEach((name, live) -> all.put(name, live.remembered()));
         return new Memory(all, board.switches.hosts(), board.switches.watches());
     }
 
-    /** Whether services are asked. */
+    /** Returns whether checks are running. */
     public boolean isRunning() {
         return board.switches.isRunning();
     }
 
-    /** How all services are, in the order of the file. */
+    /** Returns the status of all services in file order. */
     public List<ServiceView> views(Now now) {
         return board.services.values().stream()
                 .map(live -> ServiceView.of(live, board.switches.isDisabled(live), now))
                 .toList();
     }
 
-    /** The tick at which {@link Input.Tick} is to be said next; the greatest number for never. */
+    /** Returns the monotonic time at which the next {@link Input.Tick} is due, or Long.MAX_VALUE for never. */
     public long nextMs() {
         long next = Long.MAX_VALUE;
         if (board.switches.isRunning()) {
@@ -123,7 +112,7 @@ public final class Monitoring {
                 && live.service.rhythm().intervalMs() > 0;
     }
 
-    /** What time brings. */
+    /** Processes all deadlines that have passed. */
     private void pass(Now now) {
         if (!board.switches.isRunning()) {
             board.services.values().forEach(live -> board.measured(live, Presence.UNKNOWN));
@@ -172,7 +161,7 @@ public final class Monitoring {
         Invocation monitor = live.service.monitor().orElseThrow();
         List<String> hosts = monitor.withHosts() ? board.askedHosts(live) : List.of();
         if (monitor.withHosts() && hosts.isEmpty() && !live.service.allowEmptyGroup()) {
-            board.add(new Effect.Log(false, live.service.name() + ": there is no host to ask"));
+            board.add(new Effect.Log(false, live.service.name() + ": no hosts to check"));
             board.measured(live, Presence.PLANNED);
             live.dueMs = now.tickMs() + live.intervalMs();
             return;
@@ -192,7 +181,7 @@ public final class Monitoring {
         long skewMs = live.service.rhythm().skewMs();
         long offMs = skewMs == 0 ? 0 : random.nextLong(-skewMs, skewMs + 1);
         long nextMs = live.askedMs + live.intervalMs() + offMs;
-        // one that takes longer than its interval has a rest
+        // A check that overran its interval is followed by a full interval's pause.
         live.dueMs = nextMs > now.tickMs() ? nextMs : now.tickMs() + live.intervalMs();
     }
 
@@ -201,7 +190,7 @@ public final class Monitoring {
         if (live == null) {
             board.add(
                     new Effect.Log(
-                            true, "a trap for %s, which is not there".formatted(trap.service())));
+                            true, "received a trap for unknown service %s".formatted(trap.service())));
             return;
         }
         live.lastTrapMs = now.ms();
@@ -216,7 +205,7 @@ public final class Monitoring {
         live.intended = "";
     }
 
-    /** The service itself, or the one that stands in for all that are not there. */
+    /** Returns the service that receives a trap: the named one, or the default service for unknown groups. */
     private @Nullable Live receiver(ServiceName name) {
         boolean watched =
                 board.services.keySet().stream().anyMatch(e -> e.group().equals(name.group()));

@@ -2,15 +2,10 @@ package io.aplomb.monitoring.watch;
 
 import java.time.ZonedDateTime;
 
-/**
- * A moment.
- *
- * @param tickMs by a clock that never jumps: for what is to happen when
- * @param wall for people and periods
- */
+/** Current time on both clocks. @param tickMs monotonic time, for scheduling @param wall wall-clock time, for display and time periods */
 public record Now(long tickMs, ZonedDateTime wall) {
 
-    /** Milliseconds since 1970. */
+    /** Returns the wall-clock time in epoch milliseconds. */
     public long ms() {
         return wall.toInstant().toEpochMilli();
     }

@@ -7,7 +7,7 @@ import io.aplomb.monitoring.watch.Remembered.Status;
 import java.util.List;
 import java.util.Optional;
 
-/** What people want. Each is answered. */
+/** Handler for operator commands. Every command produces a reply. */
 final class Orders {
 
     private final Board board;
@@ -20,13 +20,13 @@ final class Orders {
         board.add(new Effect.Reply(done, text));
     }
 
-    /** The service, or an answer that there is none. */
+    /** Returns the service, or queues an error reply if it does not exist. */
     private Optional<Live> found(ServiceName name) {
         Optional<Live> live = Optional.ofNullable(board.services.get(name));
         if (live.isEmpty()) {
             reply(
                     false,
-                    "there is no service %s; there are %s"
+                    "unknown service %s; known services: %s"
                             .formatted(
                                     name,
                                     String.join(
@@ -45,11 +45,11 @@ final class Orders {
         }
         Live live = found.get();
         if (live.status != Status.FAIL) {
-            reply(false, "%s does not fail".formatted(order.service()));
+            reply(false, "%s is not failing".formatted(order.service()));
             return;
         }
         live.acknowledged = order.comment();
-        reply(true, "%s alerts nobody until it is well again".formatted(order.service()));
+        reply(true, "%s acknowledged; no alerts until it recovers".formatted(order.service()));
         board.tell(live, Occurrence.acknowledged(order.comment()), now);
     }
 
@@ -60,7 +60,7 @@ final class Orders {
         }
         Live live = found.get();
         if (!order.enabled() && !live.disabled) {
-            // before it is, for then nobody is told anything
+            // Alert first, because a disabled service sends no alerts.
             board.tell(live, Occurrence.disabled(order.author()), now);
         }
         live.disabled = !order.enabled();
@@ -74,7 +74,7 @@ final class Orders {
                 known,
                 known
                         ? "%s %s".formatted(order.group(), said(order.enabled()))
-                        : "nothing watches a group %s".formatted(order.group()));
+                        : "unknown watch group %s".formatted(order.group()));
         changed(List.copyOf(board.services.values()), now);
     }
 
@@ -83,17 +83,17 @@ final class Orders {
         reply(
                 known,
                 known
-                        ? "%s is asked %s"
-                                .formatted(order.host(), order.enabled() ? "again" : "no more")
-                        : "no group has a host %s".formatted(order.host()));
+                        ? "%s %s"
+                                .formatted(order.host(), order.enabled() ? "enabled" : "disabled")
+                        : "unknown host %s".formatted(order.host()));
         changed(List.copyOf(board.services.values()), now);
     }
 
     private static String said(boolean enabled) {
-        return enabled ? "alerts again" : "alerts nobody; the time counts as planned maintenance";
+        return enabled ? "enabled" : "disabled; the time counts as planned maintenance";
     }
 
-    /** A maintenance begins at once; after one it is asked how things are. */
+    /** Starts or ends planned maintenance immediately, and schedules a check. */
     private void changed(List<Live> services, Now now) {
         for (Live live : services) {
             boolean disabled = board.switches.isDisabled(live);
@@ -106,7 +106,7 @@ final class Orders {
 
     void run(boolean running) {
         board.switches.run(running);
-        reply(true, running ? "services are asked again" : "nobody is asked and nobody is told");
+        reply(true, running ? "monitoring started" : "monitoring stopped; no checks or alerts will run");
     }
 
     void test(Input.TestMonitor order, Now now) {
@@ -118,7 +118,7 @@ final class Orders {
                             reply(
                                     asked,
                                     asked
-                                            ? "%s is asked now".formatted(order.service())
+                                            ? "checking %s now".formatted(order.service())
                                             : "%s has no monitor".formatted(order.service()));
                         });
     }
@@ -136,7 +136,7 @@ final class Orders {
         if (period.isEmpty()) {
             reply(
                     false,
-                    "%s has no period '%s'; there are %s"
+                    "%s has no period '%s'; known periods: %s"
                             .formatted(
                                     order.service(),
                                     order.period(),
@@ -151,6 +151,6 @@ final class Orders {
                 board.rules(live, now)
                         .calls(period.get(), Occurrence.test(order.occasion(), order.exit()));
         calls.forEach(board::add);
-        reply(true, "%d alerts are called".formatted(calls.size()));
+        reply(true, "running %d alerts".formatted(calls.size()));
     }
 }

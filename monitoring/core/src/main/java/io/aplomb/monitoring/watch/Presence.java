@@ -1,13 +1,13 @@
 package io.aplomb.monitoring.watch;
 
-/** Whether a service was there for those who need it, as far as anybody measured. */
+/** Measured availability state of a service. */
 public enum Presence {
-    /** It was. */
+    /** The service was available. */
     UP,
-    /** It was not. */
+    /** The service was unavailable. */
     DOWN,
-    /** Somebody had said that it would not count: a maintenance. */
+    /** Planned maintenance, which does not count towards availability. */
     PLANNED,
-    /** Nobody asked. */
+    /** The service was not checked. */
     UNKNOWN
 }

@@ -3,18 +3,7 @@ package io.aplomb.monitoring.watch;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is known of a service across restarts. Times are milliseconds since 1970, 0 for never.
- *
- * @param failures in a row
- * @param exit status of the last monitor
- * @param summary of the last monitor; null where it said nothing
- * @param output of the last monitor; null where there was none
- * @param failureOutput of the last one that failed; empty when it is well
- * @param acknowledged what somebody said who looks after it; empty for nobody
- * @param sinceMs since when it is as it is
- * @param periods what was told, by the labels of periods
- */
+/** State of a service that survives restarts. Times are epoch milliseconds, 0 for never. @param failures number of consecutive failures @param exit exit status of the last check @param summary summary of the last check, or null if it printed nothing @param output output of the last check, or null if there is none @param failureOutput output of the last failed check, or empty while the service is up @param acknowledged the acknowledgement comment, or empty if not acknowledged @param sinceMs time of the last status change @param periods alert history by period label */
 record Remembered(
         Status status,
         long sinceMs,
@@ -35,18 +24,18 @@ record Remembered(
         periods = Map.copyOf(periods);
     }
 
-    /** Nothing is known. */
+    /** The state of a service that has never been checked. */
     static final Remembered NOTHING =
             new Remembered(
                     Status.UNTESTED, 0, 0, 0, 0, 0, 0, 0, null, null, "", "", false, Map.of());
 
-    /** How it was when it was asked last; the numbers are Mon's. */
+    /** Result of the last check, with Mon's numeric codes. */
     enum Status {
-        /** It failed. */
+        /** The check failed. */
         FAIL(0),
-        /** All was well. */
+        /** The check succeeded. */
         OK(1),
-        /** It never was asked. */
+        /** The service has never been checked. */
         UNTESTED(7);
 
         private final int number;
@@ -60,14 +49,7 @@ record Remembered(
         }
     }
 
-    /**
-     * What was told in a period.
-     *
-     * @param lastMs when last
-     * @param count alerts of this failure
-     * @param windowMs when those failures began that are counted
-     * @param failures that are counted
-     */
+    /** Alert history of one period. @param lastMs time of the last alert @param count number of alerts sent for the current outage @param windowMs start of the current {@code alertafter} window @param failures number of failures in that window */
     record Told(long lastMs, int count, long windowMs, int failures) {
         static final Told NOTHING = new Told(0, 0, 0, 0);
     }

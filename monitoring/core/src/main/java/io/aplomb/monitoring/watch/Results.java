@@ -4,7 +4,7 @@ import io.aplomb.monitoring.model.Service.Needs;
 import io.aplomb.monitoring.watch.AlertRules.Occurrence;
 import io.aplomb.monitoring.watch.Remembered.Status;
 
-/** What an answer means for a service, and for those who are to know. */
+/** Applies check and trap results to a service's state and triggers the resulting alerts. */
 final class Results {
 
     private static final long SECOND_MS = 1000;
@@ -60,7 +60,7 @@ final class Results {
         boolean back = live.status == Status.FAIL;
         live.exit = 0;
         live.become(Status.OK, now.ms());
-        // who is told that all is well reads what was wrong
+        // An upalert receives the output of the last failure.
         Occurrence up = Occurrence.up(live.output == null ? "" : live.output);
         board.redistribute(live, up, now);
         if (back) {

@@ -3,16 +3,7 @@ package io.aplomb.monitoring.watch;
 import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.watch.Remembered.Status;
 
-/**
- * A service as people see it. Times are milliseconds since 1970, 0 for never.
- *
- * @param state {@code up}, {@code down}, {@code unknown} or {@code disabled}
- * @param degraded whether it is down on some hosts only, and enough others serve
- * @param sinceMs since when it is so
- * @param nextMs until it is asked next; -1 where it is not asked, or is at this moment
- * @param acknowledged what somebody said who looks after it; empty for nobody
- * @param failures in a row
- */
+/** Status of a service for display. Times are epoch milliseconds, 0 for never. @param state {@code up}, {@code down}, {@code unknown} or {@code disabled} @param degraded whether some hosts are down but enough others are up @param sinceMs time of the last status change @param nextMs time until the next check, or -1 if none is scheduled or one is running @param acknowledged the acknowledgement comment, or empty if not acknowledged @param failures number of consecutive failures */
 public record ServiceView(
         ServiceName name,
         String state,

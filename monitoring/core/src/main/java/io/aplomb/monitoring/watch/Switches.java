@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What people have switched off. */
+/** Hosts and groups that operators have disabled, and the global running flag. */
 final class Switches {
 
     private final MonitorConfig config;
@@ -41,12 +41,12 @@ final class Switches {
         return live.disabled || watches.contains(live.service.name().group());
     }
 
-    /** Those of a group that are not switched off. */
+    /** Returns the enabled hosts of a group. */
     List<String> hosts(String group) {
         return config.hosts(group).stream().filter(host -> !hosts.contains(host)).toList();
     }
 
-    /** Whether there is such a group. */
+    /** Enables or disables a group, and returns whether it exists. */
     boolean enableWatch(String group, boolean enabled) {
         boolean known =
                 config.services().stream().anyMatch(each -> each.name().group().equals(group));
@@ -58,7 +58,7 @@ final class Switches {
         return known;
     }
 
-    /** Whether there is such a host. A group that has no other one goes with it. */
+    /** Enables or disables a host, along with any group that contains only this host. Returns whether the host exists. */
     boolean enableHost(String host, boolean enabled) {
         boolean known = false;
         for (String group : config.groups().keySet()) {

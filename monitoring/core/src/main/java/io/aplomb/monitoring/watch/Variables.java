@@ -5,14 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The environment of monitors and alerts, as Mon 1.3.6 makes it. */
+/** Builder of the environment variables for monitors and alerts, matching Mon 1.3.6. */
 final class Variables {
 
     private static final long SECOND_MS = 1000;
 
     private Variables() {}
 
-    /** Of a monitor. */
+    /** Returns the variables for a monitor. */
     static Map<String, String> ofMonitor(Live live) {
         Map<String, String> all = common(live);
         if (live.service.needs().alerts().isPresent() && live.status != Status.UNTESTED) {
@@ -21,15 +21,10 @@ final class Variables {
         return all;
     }
 
-    /**
-     * Of an alert.
-     *
-     * @param kind {@code failure}, {@code up} and so on
-     * @param exit null where no monitor has ended
-     */
+    /** Returns the variables for an alert. @param kind the alert type, such as {@code failure} or {@code up} @param exit the monitor's exit status, or null if there is none */
     static Map<String, String> ofAlert(Live live, String kind, @Nullable Integer exit) {
         Map<String, String> all = common(live);
-        // it has never had a value there, and scripts may ask whether it is set
+        // Mon always leaves this variable empty, but scripts may test whether it is set.
         all.put("MON_FIRST_SUCCESS", "");
         if (exit != null) {
             all.put("MON_RETVAL", exit.toString());

@@ -1,10 +1,4 @@
-/**
- * Looks after services: when each is asked, what its answers mean, who is told. {@link
- * io.aplomb.monitoring.watch.Monitoring} is the whole of it, for one thread; it does nothing
- * itself, but says what is to be done.
- *
- * <p>Source of the rules: mon(8) of version 1.3.6.
- */
+/** Check scheduling, result evaluation and alert decisions, following mon(8) version 1.3.6. The entry point is {@link io.aplomb.monitoring.watch.Monitoring}, which is not thread-safe and returns effects instead of performing I/O. */
 @NullMarked
 package io.aplomb.monitoring.watch;
 

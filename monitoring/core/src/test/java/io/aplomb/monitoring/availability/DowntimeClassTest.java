@@ -12,7 +12,7 @@ final class DowntimeClassTest {
 
     private static final double MINUTE_MS = 60_000;
 
-    /** Tableau 1 of the thesis rounds a year to 500,000 minutes. */
+    /** Table 1 of the thesis rounds a year to 500,000 minutes. */
     @ParameterizedTest
     @CsvSource({
         "1, 0.9, 50000",

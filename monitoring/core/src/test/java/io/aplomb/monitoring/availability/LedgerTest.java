@@ -64,11 +64,11 @@ final class LedgerTest {
                         + changed(5 * HOUR_MS, HTTP, Presence.DOWN);
         Ledger ledger = Ledger.read(text, 6 * HOUR_MS);
         assertThat(figures(ledger, HTTP, 0, 6 * HOUR_MS).outages()).isEqualTo(2);
-        // one that lasts when the time begins belongs to it
+        // An outage in progress at the start of the range counts.
         assertThat(figures(ledger, HTTP, 90 * HOUR_MS / 60, 6 * HOUR_MS).outages()).isEqualTo(2);
     }
 
-    /** A power failure leaves any part of what was written last, and a disk may change a digit. */
+    /** A power failure may truncate the last write anywhere, and a disk may corrupt a digit. */
     @Test
     void text_cutOrDamagedAnywhere_costsNoMoreThanThatLine() {
         String before = changed(0, HTTP, Presence.UP) + changed(HOUR_MS, HTTP, Presence.DOWN);
@@ -87,7 +87,7 @@ final class LedgerTest {
         }
     }
 
-    /** Against a second-by-second count of the same history; summed up it says the same. */
+    /** Compares with a second-by-second count of the same history, before and after compaction. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void figures_ofAnyHistory_areThoseOfACount(long seed) {
@@ -152,7 +152,7 @@ final class LedgerTest {
                 .isEqualTo(new Figures(0, 8 * HOUR_MS, 5 * HOUR_MS, 3 * HOUR_MS, 0, 1));
     }
 
-    /** The cluster has one machine watch, and another one after that has died. */
+    /** The cluster monitors from one machine, and from another after the first has failed. */
     @Test
     void service_watchedByOneMachineAfterAnother_hasOneHistory() {
         Ledger first =

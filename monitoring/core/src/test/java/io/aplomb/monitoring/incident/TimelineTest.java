@@ -26,7 +26,7 @@ class TimelineTest {
 
     private final List<Event> events = new ArrayList<>();
 
-    /** At a millisecond after the begin; machines of the same kernel, as in a lab. */
+    /** Creates an event at a millisecond offset. All machines share one kernel, as in a lab. */
     private void at(long ms, String node, String component, EventKind kind, String subject) {
         at(ms, node, component, kind, subject, Map.of());
     }
@@ -163,7 +163,7 @@ class TimelineTest {
         assertThat(only().entries().getFirst().event().node()).isEqualTo("n2");
     }
 
-    /** A node that has lost its lease by the failure of another one leaves in order, too. */
+    /** A node that loses its lease because another one failed also leaves gracefully. */
     @Test
     void whatHappensAfterTheFailureWasNoticed_isNotItsCause() {
         at(200, "n2", "cluster", EventKind.PEER_LOST, "n1", Map.of(Figure.SILENT_MS, 200L));
@@ -182,7 +182,7 @@ class TimelineTest {
         assertThat(only().requests()).isEqualTo(Map.of(Figure.RETRIED, 4L, Figure.FAILED, 1L));
     }
 
-    /** The wall clock of the second machine is set right by ten seconds in between. */
+    /** The second machine's wall clock is stepped by ten seconds in between. */
     @Test
     void clockThatIsSet_doesNotChangeTheOrderOfAMachine() {
         for (int i = 0; i < 10; i++) {
@@ -235,7 +235,7 @@ class TimelineTest {
         return history;
     }
 
-    /** It has a begin, and an end or says that it goes on; nothing runs backwards. */
+    /** Asserts that a timeline has a start, has an end or is ongoing, and is in chronological order. */
     private static void isWhole(Timeline told) {
         assertThat(told.entries()).isNotEmpty();
         long beforeNs = Long.MIN_VALUE;

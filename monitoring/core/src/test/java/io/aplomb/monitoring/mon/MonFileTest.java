@@ -143,31 +143,27 @@ final class MonFileTest {
     @CsvSource(
             delimiter = '^',
             value = {
-                "maxprcs = 3 ^ 1:1: there is no 'maxprcs' ^ did you mean 'maxprocs'?",
-                "monremote = x ^ 1:1: 'monremote' is not honoured ^ have the cluster run one"
-                        + " `aplomb mon` instead; see docs/monitoring.md",
-                "randstart = 3 ^ 1:13: randstart: '3' is no time ^ write a number above 0 with s,"
+                "maxprcs = 3 ^ 1:1: unknown directive 'maxprcs' ^ did you mean 'maxprocs'?",
+                "monremote = x ^ 1:1: 'monremote' is not supported ^ let the cluster run a single `aplomb mon` instead; see docs/monitoring.md",
+                "randstart = 3 ^ 1:13: randstart: '3' is not a valid time ^ write a number above 0 with s,"
                         + " m, h or d, such as 30s or 1.5h",
-                "service http ^ 1:1: 'service' stands outside of a record ^ a blank line has ended"
-                        + " the watch before it: take that line away",
-                "watch a~ service s~ intervall 1m ^ 3:1: there is no 'intervall' ^ did you mean"
+                "service http ^ 1:1: 'service' is outside a record ^ a blank line ended the preceding watch: remove that line",
+                "watch a~ service s~ intervall 1m ^ 3:1: unknown directive 'intervall' ^ did you mean"
                         + " 'interval'?",
                 "watch a~ service s~ alert x ^ 3:1: 'alert' belongs to a period ^ write a period"
                         + " before it, such as: period wd {Sun-Sat}",
                 "watch a~ service s~ period~ depend a:s ^ 4:1: 'depend' belongs to the service, not"
                         + " to a period ^ write it before the first period of the service",
-                "watch a~ service s~ period wd {Mon-Fr1} hr {7am-30pm} ^ 3:25: '30pm' is no value"
-                        + " of hr ^ it goes from 0 to 23",
+                "watch a~ service s~ period wd {Mon-Fr1} hr {7am-30pm} ^ 3:25: '30pm' is not a valid value for hr ^ the range is 0 to 23",
                 "watch a~ service s~ depend a:s && ^ 3:14: a service is missing here ^ write"
                         + " services as GROUP:SERVICE or SELF:SERVICE, between them && or ||",
-                "watch a~ service s~ depend b:s ^ 2:1: a:s depends on b:s, which is not there ^ did"
+                "watch a~ service s~ depend b:s ^ 2:1: a:s depends on b:s, which is not defined ^ did"
                         + " you mean 'a:s'?",
-                "watch a~ service s~ depend a:s ^ 2:1: a:s depends on itself ^ take one of the"
-                        + " dependencies of the circle away",
-                "watch a~ service s~ monitor x 'y ^ 3:11: a quote without its end ^ write a second"
+                "watch a~ service s~ depend a:s ^ 2:1: a:s depends on itself ^ remove one of the dependencies in the cycle",
+                "watch a~ service s~ monitor x 'y ^ 3:11: unterminated quote ^ write a second"
                         + " ' where the word ends",
                 "watch a~ service s~ interval 10m~ period~ alertafter 4 30m ^ 5:12: alertafter: 4"
-                        + " failures never fall into that time ^ the interval is 600 s: allow more"
+                        + " failures cannot occur within that time ^ the interval is 600 s: allow more"
                         + " than 1800 s",
                 "watch a~ service s~ APLOMB_TARGT=1 ^ 3:14: APLOMB_TARGT is not known ^ there are"
                         + " APLOMB_TARGET, APLOMB_LAYER, APLOMB_HOSTS"
@@ -185,7 +181,7 @@ final class MonFileTest {
         assertThat(first.suggestion()).isEqualTo(advice);
     }
 
-    /** The table promises it; here it is kept. */
+    /** Checks that every directive in the table has a handler. */
     @Test
     void directives_ofTheTable_areAllHandled() {
         for (Directive each : DirectiveTable.all()) {

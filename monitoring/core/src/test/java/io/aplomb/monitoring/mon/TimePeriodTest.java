@@ -50,7 +50,7 @@ final class TimePeriodTest {
                 new LogicalLine(text, List.of(new LogicalLine.Piece(0, position))), 0);
     }
 
-    /** Thousands of moments over ten years, each asked of the Perl module that Mon asks. */
+    /** Compares thousands of instants over ten years with Time::Period, the Perl module that Mon uses. */
     @Test
     void period_anyMoment_holdsWhenTimePeriodSaysSo() throws IOException, Refusal {
         var _ = RequiredTool.path("mon");

@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Weeks in which things break, are mended, and the monitoring itself is started anew. */
+/** Simulation of several weeks with failures, recoveries and restarts of the monitoring. */
 final class MonitoringSimulationTest {
 
     private static final ServiceName DATABASE = new ServiceName("db", "sql");
@@ -87,7 +87,7 @@ final class MonitoringSimulationTest {
         return sum;
     }
 
-    /** Between alerts of one failure. */
+    /** Returns the intervals between the alerts of one outage. */
     private static List<Long> pausesMs(VirtualMon mon) {
         List<Long> pauses = new ArrayList<>();
         long lastMs = -1;

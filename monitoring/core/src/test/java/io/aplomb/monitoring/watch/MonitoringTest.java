@@ -105,7 +105,7 @@ final class MonitoringTest {
         }
         assertThat(number.alerts()).isEqualTo(times("down.alert", 13));
         assertThat(time.alerts()).isEqualTo(times("down.alert", 4));
-        // of each 6 failures that fall into 5 minutes, the first 2 begin a new count
+        // Of every 6 failures within 5 minutes, the first 2 start a new count.
         assertThat(both.alerts()).isEqualTo(times("down.alert", 9));
     }
 
@@ -238,7 +238,7 @@ final class MonitoringTest {
         VirtualMon mon = web("unack_summary", "ackalert ack.alert");
         mon.say(new Input.Acknowledge(HTTP, "ann: on it"));
         assertThat(mon.happened.getLast().effect())
-                .isEqualTo(new Effect.Reply(false, "web:http does not fail"));
+                .isEqualTo(new Effect.Reply(false, "web:http is not failing"));
         mon.failing.put(HTTP, "w1");
         mon.pass(MINUTE);
         mon.say(new Input.Acknowledge(HTTP, "ann: on it"));
@@ -327,7 +327,7 @@ final class MonitoringTest {
         VirtualMon mon = web("", "");
         mon.say(new Input.TestAlert(HTTP, Occasion.UP, 0, "q"));
         assertThat(mon.happened.getLast().effect())
-                .isEqualTo(new Effect.Reply(false, "web:http has no period 'q'; there are p"));
+                .isEqualTo(new Effect.Reply(false, "web:http has no period 'q'; known periods: p"));
         mon.say(new Input.TestAlert(HTTP, Occasion.FAILURE, 4, "p"));
         assertThat(mon.alerts()).containsExactly("test web:http down.alert");
     }

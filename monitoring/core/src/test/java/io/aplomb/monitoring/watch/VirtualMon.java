@@ -12,10 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A monitoring on a virtual clock. Monitors answer at once what the world says. */
+/** Test harness that runs the monitoring on a virtual clock. Monitors respond immediately according to {@link #failing}. */
 final class VirtualMon {
 
-    /** A Monday, 0:00. */
+    /** A Monday at midnight. */
     static final long MONDAY_MS = Instant.parse("2026-06-01T00:00:00Z").toEpochMilli();
 
     static final int SECOND = 1000;
@@ -23,10 +23,10 @@ final class VirtualMon {
     static final int HOUR = 60 * MINUTE;
     static final int DAY = 24 * HOUR;
 
-    /** What fails now, and what its monitor prints. */
+    /** Services that currently fail, with their monitor's output. */
     final Map<ServiceName, String> failing = new HashMap<>();
 
-    /** Effects with the time since the begin, in milliseconds. */
+    /** Recorded effects with the milliseconds since the start. */
     final List<Happened> happened = new ArrayList<>();
 
     final MonitorConfig config;
@@ -50,7 +50,7 @@ final class VirtualMon {
         return monitoring;
     }
 
-    /** Ends, and begins again with what it has written down. */
+    /** Restarts the monitoring from its serialized state. */
     void restart() {
         Memory memory = MemoryText.read(MemoryText.write(monitoring.memory()));
         assertThat(memory).isEqualTo(monitoring.memory());
@@ -87,7 +87,7 @@ final class VirtualMon {
         passUntil(tickMs + ms);
     }
 
-    /** Alerts so far, as {@code kind service program at seconds}. */
+    /** Returns the alerts so far, as {@code kind service program}. */
     List<String> alerts() {
         return happened.stream()
                 .filter(each -> each.effect() instanceof Effect.Tell)
@@ -100,7 +100,7 @@ final class VirtualMon {
                 .toList();
     }
 
-    /** What was measured of a service, one after the other. */
+    /** Returns the sequence of states measured for a service. */
     List<Presence> measured(ServiceName service) {
         return happened.stream()
                 .map(Happened::effect)

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The watched services at their desk. */
+/** Adapter that exposes the monitored services on the process's control socket. */
 final class MonAttendant implements Attendant {
 
     private final MonitorNode node;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reads the configuration: at the start, for a check, and again at each reload. */
+/** Loader for mon.cf, used at startup, for validation and on each reload. */
 final class MonLoader {
 
     private final Path file;
@@ -26,32 +26,24 @@ final class MonLoader {
         this.overrides = overrides;
     }
 
-    /**
-     * What was read.
-     *
-     * @param config empty where there are errors
-     */
+    /** Result of loading. @param config empty if there are errors */
     record Loaded(Optional<MonitorConfig> config, List<Diagnostic> findings) {
         Loaded {
             findings = List.copyOf(findings);
         }
 
-        /** For people; empty where there is nothing to say. */
+        /** Returns the formatted diagnostics, or an empty string if there are none. */
         String text() {
             return findings.stream().map(Diagnostic::render).collect(Collectors.joining("\n"));
         }
     }
 
-    /**
-     * Reads it, and looks whether all programs are there that it names.
-     *
-     * @throws IOException where there is no such file
-     */
+    /** Loads the file and checks that all referenced programs exist. @throws IOException if the file cannot be read */
     Loaded load() throws IOException, UsageException {
         return load(Files.readAllBytes(file));
     }
 
-    /** The same as if these octets were in the file. */
+    /** Loads the given content as if it were in the file. */
     Loaded load(byte[] octets) throws UsageException {
         String text = new String(octets, StandardCharsets.UTF_8);
         MonFile.Read read = MonFile.read(file.toString(), text);

@@ -8,13 +8,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Mon's command line, as its Getopt::Long takes it: {@code -c FILE}, {@code -c=FILE}, {@code
- * --configfile FILE}; short options never stand together.
- */
+/** Parser for Mon's command line, following Getopt::Long: {@code -c FILE}, {@code -c=FILE} or {@code --configfile FILE}. Short options cannot be bundled. */
 final class MonOptions {
 
-    /** An option by the letter that Mon has for it; those of this program alone have none. */
+    /** Option with Mon's short and long name. Aplomb's own options have no short name. */
     enum Option {
         ALERTS("a", "alertdir", true),
         AUTHORITY("A", "authfile", true),
@@ -57,7 +54,7 @@ final class MonOptions {
         }
     }
 
-    /** What is wrong with the words. */
+    /** Thrown for an invalid command line. */
     static final class UsageException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -70,7 +67,7 @@ final class MonOptions {
 
     private MonOptions() {}
 
-    /** Reads the words after {@code aplomb mon}. One that is no option is the file to read. */
+    /** Parses the arguments after {@code aplomb mon}. A positional argument names the configuration file. */
     static MonOptions parse(List<String> words) throws UsageException {
         MonOptions read = new MonOptions();
         Iterator<String> rest = words.iterator();
@@ -80,7 +77,7 @@ final class MonOptions {
                 read.take(word, rest);
             } else if (read.values.put(Option.FILE, word) != null) {
                 throw new UsageException(
-                        "one file alone can be read: '%s' is too many".formatted(word));
+                        "only one file can be read: unexpected argument '%s'".formatted(word));
             }
         }
         return read;
@@ -103,10 +100,10 @@ final class MonOptions {
     private static Option option(String word, String name) throws UsageException {
         if (name.equals("M") || name.equals("m4")) {
             throw new UsageException(
-                    "-M is not taken: write what m4 makes into a file first, m4 FILE > mon.cf");
+                    "-M is not supported: run m4 first, as in m4 FILE > mon.cf");
         }
         if (name.equals("l") || name.equals("loadstate")) {
-            throw new UsageException("-l is not needed: what is known is kept across restarts");
+            throw new UsageException("-l is not needed: the state is always kept across restarts");
         }
         for (Option each : Option.values()) {
             if (!name.isEmpty() && (name.equals(each.letter) || name.equals(each.longName))) {
@@ -114,7 +111,7 @@ final class MonOptions {
             }
         }
         throw new UsageException(
-                "there is no option %s; there are %s"
+                "there is no option %s; valid options: %s"
                         .formatted(word, Option.names().collect(Collectors.joining(" "))));
     }
 

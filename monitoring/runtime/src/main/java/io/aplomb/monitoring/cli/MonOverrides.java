@@ -9,7 +9,7 @@ import io.aplomb.monitoring.model.MonitorSettings.Traps;
 import io.aplomb.monitoring.mon.TimeValue;
 import java.util.OptionalLong;
 
-/** What the command line says counts more than what the file says. */
+/** Command-line settings that override those in mon.cf. */
 final class MonOverrides {
 
     private static final int LARGEST_PORT = 65_535;
@@ -20,16 +20,12 @@ final class MonOverrides {
         this.options = options;
     }
 
-    /**
-     * The configuration that holds.
-     *
-     * @throws UsageException where a word is no number or no time
-     */
+    /** Returns the configuration with the overrides applied. @throws UsageException if a number or duration is invalid */
     MonitorConfig on(MonitorConfig config) throws UsageException {
         MonitorSettings file = config.settings();
         int port = number(Option.TRAP_PORT, file.traps().port());
         if (port > LARGEST_PORT) {
-            throw new UsageException("-t: %d is no port".formatted(port));
+            throw new UsageException("-t: %d is not a valid port".formatted(port));
         }
         MonitorSettings settings =
                 new MonitorSettings(
@@ -64,7 +60,7 @@ final class MonOverrides {
     private int number(Option option, int file) throws UsageException {
         String text = options.text(option).orElse(Integer.toString(file));
         if (!text.matches("\\d{1,9}")) {
-            throw new UsageException("'%s' is no number".formatted(text));
+            throw new UsageException("'%s' is not a number".formatted(text));
         }
         return Integer.parseInt(text);
     }
@@ -76,7 +72,7 @@ final class MonOverrides {
         }
         OptionalLong ms = TimeValue.ms(text);
         if (ms.isEmpty()) {
-            throw new UsageException("-r: '%s' is no time: write 30s or 5m".formatted(text));
+            throw new UsageException("-r: '%s' is not a valid time: write 30s or 5m".formatted(text));
         }
         return ms.getAsLong();
     }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the running monitoring go on by the file as it is now, or leaves all as it is. */
+/** Reloads the running monitoring from its file. An invalid file changes nothing. */
 final class MonReload {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
@@ -20,7 +20,7 @@ final class MonReload {
         this.node = node;
     }
 
-    /** Whether a configuration would be taken. */
+    /** Validates a configuration without applying it. */
     Outcome check(byte[] octets) {
         try {
             MonLoader.Loaded loaded = loader.load(octets);
@@ -30,7 +30,7 @@ final class MonReload {
         }
     }
 
-    /** Any thread; one after the other. */
+    /** Reloads the file. Thread-safe; calls are serialized. */
     synchronized Outcome reload() {
         try {
             MonLoader.Loaded loaded = loader.load();

@@ -25,10 +25,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One run of {@code aplomb mon}, from its words to its exit code: 0 for a check that found the
- * configuration valid and for every orderly end, 1 for everything else. Blocks the calling thread.
- */
+/** The command {@code aplomb mon}. Blocks the calling thread. Exits with 0 after a successful check or an orderly shutdown, and with 1 otherwise. */
 public final class MonRun {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
@@ -42,9 +39,7 @@ public final class MonRun {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param signals takes over the signals of the process, called once, before anything is opened
-     */
+    /** Creates the command. @param signals installs the process's signal handlers; called once, before anything is opened */
     public MonRun(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
@@ -56,7 +51,7 @@ public final class MonRun {
         this.err = err;
     }
 
-    /** Does what the words after {@code aplomb mon} say. */
+    /** Runs the command with the arguments after {@code aplomb mon} and returns the exit code. */
     public int run(List<String> words) {
         try {
             MonOptions options = MonOptions.parse(words);
@@ -71,7 +66,7 @@ public final class MonRun {
             return run(options);
         } catch (UsageException wrong) {
             err.println(NAME + ": " + wrong.getMessage());
-            err.println("aplomb mon --help tells more");
+            err.println("see aplomb mon --help");
             return FAILED;
         } catch (IOException refused) {
             err.println(NAME + ": " + refused);
@@ -87,7 +82,7 @@ public final class MonRun {
         Optional<Daemon.Child> child = Daemon.child(environment);
         MonLoader loader = new MonLoader(file, new MonOverrides(options));
         MonLoader.Loaded loaded = loader.load();
-        // in the background the child has said it, on the same terminal
+        // When daemonizing, the child prints the diagnostics to the same terminal.
         boolean parent = options.has(Option.FORK) && child.isEmpty();
         if (!loaded.findings().isEmpty() && (!parent || loaded.config().isEmpty())) {
             err.println(loaded.text());
@@ -155,7 +150,7 @@ public final class MonRun {
                 if (child.isPresent()) {
                     child.get().ready();
                 }
-                LOG.info("services looked after: {}", config.services().size());
+                LOG.info("monitoring {} services", config.services().size());
                 events.tell(EventKind.PROCESS_STARTED, NAME, "");
                 untilEnd(requests, reload);
                 events.tell(EventKind.PROCESS_STOPPED, NAME, "");
@@ -175,7 +170,7 @@ public final class MonRun {
                     var _ = reload.reload();
                 }
                 case DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS -> {
-                    // no signal asks this of a monitoring
+                    // These requests do not apply to monitoring.
                 }
             }
         }

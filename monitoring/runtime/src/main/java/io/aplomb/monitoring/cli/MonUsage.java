@@ -3,12 +3,12 @@ package io.aplomb.monitoring.cli;
 import io.aplomb.monitoring.cli.MonOptions.Option;
 import java.util.List;
 
-/** The help of {@code aplomb mon}. */
+/** Help text of {@code aplomb mon}. */
 public final class MonUsage {
 
     private MonUsage() {}
 
-    /** For completion. */
+    /** Returns the option names for shell completion. */
     public static List<String> optionNames() {
         return Option.names().toList();
     }
@@ -16,29 +16,29 @@ public final class MonUsage {
     static String text() {
         return """
         Usage: aplomb mon [-f] [OPTION...] [FILE]
-        Looks after services: takes the command line, the configuration and the scripts of Mon.
+        Monitors services. Accepts the command line, the configuration and the scripts of Mon.
 
           -c FILE           the configuration (default: /etc/mon/mon.cf)
-          -f                go into the background
-          --check           read the configuration, say what is wrong, end
-          --state DIR       where what was measured is kept (default: mon in $APLOMB_STATE, else
-                            /var/lib/aplomb/mon; one in the home for others than root)
-          -s DIR, -a DIR    where Mon's monitors and alerts are; several with ':' between them
-          -b DIR, -B DIR    base folder of the scripts, and of the configuration
-          -D DIR, -L DIR    folders that scripts are told: MON_STATEDIR, MON_LOGDIR
-          -A FILE           whose traps are taken: its trap section
-          -t PORT           where traps come in (UDP; default: 2583)
-          -m NUMBER         so many monitors run at once; 0 for any number
-          -r TIME           the first questions are asked within this time
-          -P FILE           write the process id there
-          -O FACILITY       of syslog, to which it logs in the background (default: daemon)
-          -S                begin without asking anybody
+          -f                run in the background
+          --check           validate the configuration and exit
+          --state DIR       directory for measurements (default: mon in $APLOMB_STATE, else
+                            /var/lib/aplomb/mon; under the home directory unless run as root)
+          -s DIR, -a DIR    search paths for monitors and alerts, separated by ':'
+          -b DIR, -B DIR    base directories of the scripts and of the configuration
+          -D DIR, -L DIR    directories passed to scripts as MON_STATEDIR and MON_LOGDIR
+          -A FILE           file whose trap section lists the authorized senders
+          -t PORT           UDP port for traps (default: 2583)
+          -m NUMBER         maximum number of concurrent monitors; 0 for no limit
+          -r TIME           spread the first checks over this time
+          -P FILE           write the process ID to this file
+          -O FACILITY       syslog facility, used in the background (default: daemon)
+          -S                start with monitoring stopped
           -d                log every step
-          -k, -i, -p        taken, as Mon takes them; without effect here
-          -v, -h            print the version, this text, and end
+          -k, -i, -p        accepted for compatibility with Mon; no effect
+          -v, -h            print the version or this text and exit
 
-        HUP has it read the configuration again, TERM and INT end it. How services are:
-        aplomb console; how available they were: aplomb availability.\
+        HUP reloads the configuration; TERM and INT stop the process. For service status see
+        aplomb console; for availability see aplomb availability.\
         """;
     }
 }

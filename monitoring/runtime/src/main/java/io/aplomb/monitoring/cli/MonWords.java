@@ -16,25 +16,25 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What moncmd(1) can say to a running monitoring, in its words. Any thread. */
+/** Executor for moncmd(1) commands against the running monitoring. Thread-safe. */
 final class MonWords {
 
     static final String USAGE =
             """
             Usage: aplomb moncmd [--state DIR] COMMAND
-            Tells a running aplomb mon what to do, in the words of Mon's moncmd.
+            Sends a command to a running aplomb mon, using the syntax of Mon's moncmd.
 
-              list opstatus|failures|disabled   how services are
-              list alerthist|failurehist        who was told, what failed
-              list state                        whether services are asked
-              ack GROUP SERVICE COMMENT         no alerts until it is well again
+              list opstatus|failures|disabled   service status
+              list alerthist|failurehist        recent alerts and failures
+              list state                        whether checks are running
+              ack GROUP SERVICE COMMENT         suppress alerts until the service recovers
               disable|enable service GROUP SERVICE
               disable|enable watch GROUP
               disable|enable host HOST...
-              test monitor GROUP SERVICE        ask it now
+              test monitor GROUP SERVICE        check the service now
               test alert|upalert|startupalert|ackalert|disablealert GROUP SERVICE STATUS PERIOD
-              stop | start                      ask nobody; ask again
-              reset                             read the configuration again
+              stop | start                      stop or resume all checks
+              reset                             reload the configuration
             """;
 
     private static final DateTimeFormatter TIME =
@@ -48,11 +48,7 @@ final class MonWords {
         this.reload = reload;
     }
 
-    /**
-     * Does what the words say.
-     *
-     * @param author who says them
-     */
+    /** Executes a command. @param author the user who issued it */
     Outcome answer(List<String> words, String author) {
         String[] word = Arrays.copyOf(words.toArray(String[]::new), Math.max(5, words.size()));
         Arrays.setAll(word, i -> word[i] == null ? "" : word[i]);
@@ -129,9 +125,7 @@ final class MonWords {
         };
     }
 
-    /**
-     * @param state that is wanted; empty for all
-     */
+    /** Lists services. @param state the state to filter by, or empty for all */
     private Outcome services(String state) {
         return new Outcome(
                 true,

@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** {@code aplomb moncmd}: the words go to the monitoring that has this state folder. */
+/** The command {@code aplomb moncmd}, which forwards its arguments to the monitoring process that uses a state directory. */
 public final class MoncmdRun {
 
-    /** What it is, for the list of commands. */
-    public static final String ABOUT = "Tells a running aplomb mon what to do, as Mon's moncmd.";
+    /** Description for the list of commands. */
+    public static final String ABOUT = "Sends a command to a running aplomb mon, like Mon's moncmd.";
 
     private static final String SOCKET = "control.sock";
     private static final String USER = "USER";
@@ -25,16 +25,14 @@ public final class MoncmdRun {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param environment says where the monitoring is, and who asks
-     */
+    /** Creates the command. @param environment determines the state directory and the user's name */
     public MoncmdRun(Map<String, String> environment, PrintStream out, PrintStream err) {
         this.environment = Map.copyOf(environment);
         this.out = out;
         this.err = err;
     }
 
-    /** Answers them from now on, where only the user of this process and root may ask. */
+    /** Opens the server socket, which only this process's user and root may use. */
     static AdminServer serve(Path folder, MonWords words) throws IOException {
         return AdminServer.open(folder.resolve(SOCKET), caller -> answer(caller, words));
     }
@@ -50,7 +48,7 @@ public final class MoncmdRun {
         return outcome.done() ? OK : FAILED;
     }
 
-    /** Says the words; the exit code is 1 where they are not carried out. */
+    /** Sends the command. Returns 1 if it fails. */
     public int run(List<String> words) {
         if (words.isEmpty() || words.getFirst().matches("-h|--help")) {
             out.print(MonWords.USAGE);
@@ -69,7 +67,8 @@ public final class MoncmdRun {
             return answer.code();
         } catch (IOException nobody) {
             err.println(
-                    "aplomb moncmd: no aplomb mon answers in %s: %s; name its folder with --state"
+                    ("aplomb moncmd: no aplomb mon answers in %s: %s; specify its state"
+ + " directory with --state")
                             .formatted(folder, nobody.getMessage()));
             return FAILED;
         }

@@ -3,20 +3,17 @@ package io.aplomb.monitoring.cli;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Where this machine's monitoring keeps what was measured. */
+/** Location of the monitoring's state directory. */
 public final class MonitorFolder {
 
-    /** Of a cluster's node; several nodes on one machine have one each. */
+    /** Variable that names a cluster node's state directory, so that several nodes can share a machine. */
     private static final String STATE = "APLOMB_STATE";
 
     private static final Path OF_MACHINE = Path.of("/var/lib/aplomb/mon");
 
     private MonitorFolder() {}
 
-    /**
-     * That of an environment: {@code mon} in the state directory of the node, else that of the
-     * machine for root and one in the home of others.
-     */
+    /** Returns {@code mon} under the node's state directory if one is set, otherwise the system directory for root or a per-user one for other users. */
     public static Path of(Map<String, String> environment) {
         String state = environment.getOrDefault(STATE, "");
         if (!state.isEmpty()) {

@@ -1,6 +1,4 @@
-/**
- * {@code aplomb mon}: the command line of Mon, and this machine's watched services at their desk.
- */
+/** The {@code aplomb mon} and {@code aplomb moncmd} commands, and the control socket interface of the monitoring. */
 @NullMarked
 package io.aplomb.monitoring.cli;
 

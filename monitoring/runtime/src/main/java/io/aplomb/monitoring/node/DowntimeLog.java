@@ -9,10 +9,7 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Mon's log of downtimes: when it was over, group, service, when it began, how long it was, the
- * interval, the summary; all in seconds.
- */
+/** Writer for Mon's downtime log. Each line holds the end time, group, service, start time, duration, check interval and summary, with times in seconds. */
 final class DowntimeLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
@@ -20,7 +17,7 @@ final class DowntimeLog {
 
     private DowntimeLog() {}
 
-    /** Writes a line, where one is wanted. */
+    /** Appends a line if the log is enabled. */
     static void write(Places places, Effect.Recovered over, long nowMs) {
         if (places.downtimeLog().isEmpty()) {
             return;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** An alert of a service in the forms that letters, requests and traps have. */
+/** Conversion of a service alert to an e-mail, or to a message for webhooks and SNMP traps. */
 final class Letters {
 
     private static final DateTimeFormatter TIME =
@@ -22,7 +22,7 @@ final class Letters {
 
     private Letters() {}
 
-    /** As Mon's mail.alert has it, so that filters of mail go on working. */
+    /** Returns an e-mail in the format of Mon's mail.alert, so that existing mail filters keep working. */
     static Post.Content letter(Effect.Tell tell) {
         String time = TIME.format(Instant.ofEpochMilli(tell.atMs()).atZone(ZoneId.systemDefault()));
         String name = tell.service().group() + '/' + tell.service().service();
@@ -54,7 +54,7 @@ final class Letters {
         return tell.input().lines().findFirst().orElse("");
     }
 
-    /** As the cluster tells that a resource fails, and that it is well again. */
+    /** Returns the alert in the form of a cluster resource failure or recovery. */
     static Message message(Effect.Tell tell, String node) {
         String name = tell.service().toString();
         long beganS = Long.parseLong(tell.environment().getOrDefault("MON_FIRST_FAILURE", "0"));

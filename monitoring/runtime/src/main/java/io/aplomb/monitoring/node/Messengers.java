@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Alerts that need nothing installed. Behind the name stand those who are told, and options of the
- * form {@code name=value}, those that the cluster's alerts have.
- */
+/** Built-in alerts, which need no external scripts. Their arguments are recipients and {@code name=value} options, the same options as for cluster alerts. */
 final class Messengers implements AutoCloseable {
 
     private static final Map<String, String> WAYS =
@@ -47,14 +44,10 @@ final class Messengers implements AutoCloseable {
         return WAYS.containsKey(program);
     }
 
-    /**
-     * The words of an alert.
-     *
-     * @param subject instead of the summary; empty for that
-     */
+    /** Parsed arguments of an alert. @param subject replacement for the summary, or empty */
     private record Words(List<String> to, Map<String, String> options, String subject) {
 
-        /** Mon's mail.alert has {@code -S subject} and {@code -f from}, its file.alert -d. */
+        /** Parses the arguments, including {@code -S subject} and {@code -f from} of Mon's mail.alert and {@code -d} of its file.alert. */
         static Words of(List<String> words) {
             List<String> to = new ArrayList<>();
             Map<String, String> options = new LinkedHashMap<>();
@@ -79,23 +72,19 @@ final class Messengers implements AutoCloseable {
         }
     }
 
-    /** What is wrong with the words of an alert; empty for nothing. */
+    /** Returns the error in an alert's arguments, or an empty string if they are valid. */
     static String problem(Invocation alert) {
         Words words = Words.of(alert.words());
         String way = WAYS.getOrDefault(alert.program(), "");
         if (words.to().isEmpty() && !alert.program().equals("syslog.alert")) {
             return alert.program().equals("file.alert")
-                    ? "name the file that it is to write to"
-                    : "name who is to be told";
+                    ? "specify the file to write to"
+                    : "specify a recipient";
         }
         return way.isEmpty() ? "" : DirectAlerts.problem(way, words.options());
     }
 
-    /**
-     * Tells.
-     *
-     * @throws IOException when nobody was told
-     */
+    /** Sends an alert. @throws IOException if it cannot be delivered */
     void tell(Effect.Tell tell) throws IOException, InterruptedException {
         Words words = Words.of(tell.alert().words());
         Effect.Tell said = words.subject().isEmpty() ? tell : withSummary(tell, words.subject());
@@ -139,7 +128,7 @@ final class Messengers implements AutoCloseable {
         }
     }
 
-    /** In the form of Mon's file.alert. */
+    /** Appends the alert to a file in the format of Mon's file.alert. */
     private static void write(Effect.Tell tell, Words words) throws IOException {
         int end = tell.input().indexOf('\n');
         String text =

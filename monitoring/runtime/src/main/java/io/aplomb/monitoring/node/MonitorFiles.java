@@ -16,11 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/**
- * What the monitoring keeps: {@code availability}, a ledger that only grows; {@code measured}, the
- * moment until which it is true, written anew every few seconds; {@code memory}. For one thread;
- * anybody may read.
- */
+/** State directory of the monitoring. {@code availability} is the append-only ledger, {@code measured} holds the time up to which the ledger is valid and is rewritten every few seconds, and {@code memory} holds the service states. Not thread-safe. Other processes may read the files. */
 public final class MonitorFiles implements Closeable {
 
     private static final String LEDGER = "availability";
@@ -28,10 +24,10 @@ public final class MonitorFiles implements Closeable {
     private static final String MEMORY = "memory";
     private static final String LOCK = "lock";
 
-    /** Then what is older than {@link #KEPT_MS} is summed up by days. */
+    /** Ledger size above which data older than {@link #KEPT_MS} is compacted into daily summaries. */
     private static final long LARGEST_LEDGER = 1 << 20;
 
-    /** A month, with every outage to the millisecond. */
+    /** How long outages are kept with millisecond precision: just over a month. */
     private static final long KEPT_MS = 35L * 24 * 3_600_000;
 
     private final Path folder;
@@ -45,12 +41,7 @@ public final class MonitorFiles implements Closeable {
         this.ledger = ledger;
     }
 
-    /**
-     * Opens them to write. What was measured by a process that was killed ends where it said so
-     * last.
-     *
-     * @throws IOException where they cannot be written, or another process does
-     */
+    /** Opens the files for writing. The measurements of a killed predecessor end at its last recorded time. @throws IOException if the files are not writable or another process has locked them */
     public static MonitorFiles open(Path folder) throws IOException {
         Files.createDirectories(folder);
         FileChannel lock =
@@ -60,12 +51,13 @@ public final class MonitorFiles implements Closeable {
         if (taken == null) {
             lock.close();
             throw new IOException(
-                    folder + ": another aplomb mon writes there; name another folder with --state");
+                    folder + ": in use by another aplomb mon; specify another directory with --state");
         }
         long untilMs = measuredMs(folder);
         MonitorFiles files = new MonitorFiles(folder, lock, append(folder));
         if (files.ledger.size() > 0) {
-            // a line that a crash has cut off would spoil the next one
+            // Start with a newline, because a line truncated by a crash would corrupt the next
+            // one.
             files.write("\n" + new LedgerLine.Ended(untilMs).text());
         }
         return files;
@@ -76,7 +68,7 @@ public final class MonitorFiles implements Closeable {
                 folder.resolve(LEDGER), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** Writes lines, and has them on the disk when it returns. */
+    /** Appends lines and syncs them to disk. */
     void note(List<LedgerLine> lines) throws IOException {
         StringBuilder text = new StringBuilder();
         lines.forEach(line -> text.append(line.text()));
@@ -91,9 +83,9 @@ public final class MonitorFiles implements Closeable {
         ledger.force(false);
     }
 
-    /** Says that all is as it was noted last, until now. */
+    /** Records that the ledger is valid up to the given time. */
     void measured(long nowMs) throws IOException {
-        // as long as it was before, so that a reader never sees half of it
+        // Overwrite in place with a fixed length, so that a reader never sees a partial value.
         var _ =
                 Files.writeString(
                         folder.resolve(MEASURED),
@@ -108,12 +100,12 @@ public final class MonitorFiles implements Closeable {
         return text.matches("\\d{15}") ? Long.parseLong(text) : 0;
     }
 
-    /** Whether the ledger is large enough to sum up what is long past. */
+    /** Returns whether the ledger should be compacted. */
     boolean isLarge() throws IOException {
         return ledger.size() > nextFoldBytes;
     }
 
-    /** Sums it up. What is measured now is to be noted again. */
+    /** Compacts the ledger. The caller must then append the current states again. */
     void sumUp(long nowMs) throws IOException {
         String summed = read(folder).summed(nowMs - KEPT_MS);
         replace(LEDGER, summed);
@@ -126,7 +118,7 @@ public final class MonitorFiles implements Closeable {
         replace(MEMORY, MemoryText.write(memory));
     }
 
-    /** The old one or the new one, whatever happens meanwhile. */
+    /** Replaces a file atomically. */
     private void replace(String name, String text) throws IOException {
         Path draft = folder.resolve(name + ".new");
         try (FileChannel out =
@@ -149,7 +141,7 @@ public final class MonitorFiles implements Closeable {
                         StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** What was known when the last process ended; nothing for the first one. */
+    /** Returns the state saved by the previous process, or an empty state on the first start. */
     public Memory memory() throws IOException {
         Path file = folder.resolve(MEMORY);
         return Files.exists(file) ? MemoryText.read(Files.readString(file)) : Memory.NONE;
@@ -159,11 +151,7 @@ public final class MonitorFiles implements Closeable {
         return Ledger.read(ledger(folder), 0);
     }
 
-    /**
-     * What was measured until now, for {@link Ledger#read}, while somebody writes or not.
-     *
-     * @return empty where nothing was
-     */
+    /** Returns the ledger's text for {@link Ledger#read}, even while another process is writing. @return an empty string if there is no ledger */
     public static String ledger(Path folder) throws IOException {
         Path file = folder.resolve(LEDGER);
         return Files.exists(file)

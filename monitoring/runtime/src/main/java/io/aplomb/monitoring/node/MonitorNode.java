@@ -35,17 +35,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The monitoring of this machine: one thread decides, others ask and tell. Its methods may be
- * called from any thread.
- */
+/** Runtime for this machine's service monitoring. One thread drives the state machine, while monitors and alerts run on their own threads. Thread-safe. */
 public final class MonitorNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
 
-    /**
-     * How often it is written down that the measurement goes on; a kill costs no more than that.
-     */
+    /** Interval at which the ledger is marked as valid. A crash loses at most this much measurement. */
     private static final long MARK_MS = 5_000;
 
     private static final long NS_PER_MS = 1_000_000;
@@ -57,7 +52,7 @@ public final class MonitorNode implements AutoCloseable {
     private final Messengers messengers;
     private final Thread thread;
 
-    // only the thread touches these
+    // Confined to the monitoring thread.
     private final Map<ServiceName, Presence> presences = new HashMap<>();
     private final Deque<String> alerts = new ArrayDeque<>();
     private final Deque<String> failures = new ArrayDeque<>();
@@ -82,13 +77,7 @@ public final class MonitorNode implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("monitoring").unstarted(this::run);
     }
 
-    /**
-     * Begins.
-     *
-     * @param files that it takes over
-     * @param events are told which services go and come
-     * @param machine its name
-     */
+    /** Starts monitoring. @param files the state directory; the node takes ownership @param events receives service failures and recoveries @param machine this machine's name */
     public static MonitorNode start(
             MonitorConfig config, MonitorFiles files, EventSink events, String machine)
             throws IOException {
@@ -98,7 +87,7 @@ public final class MonitorNode implements AutoCloseable {
         return node;
     }
 
-    /** What a configuration asks for that this machine does not have. */
+    /** Returns diagnostics for the monitors and alerts that cannot run on this machine. */
     public static List<Diagnostic> check(MonitorConfig config) {
         return Programs.check(config);
     }
@@ -110,7 +99,7 @@ public final class MonitorNode implements AutoCloseable {
                 answer -> tasks.add(() -> on(answer)));
     }
 
-    /** Nobody listens where no service is to hear of itself. */
+    /** Opens the trap socket only if a service expects traps. */
     private Optional<TrapSocket> traps(MonitorConfig of) throws IOException {
         boolean wanted =
                 of.services().stream()
@@ -131,37 +120,37 @@ public final class MonitorNode implements AutoCloseable {
         return new Now(System.nanoTime() / NS_PER_MS, ZonedDateTime.now(ZoneId.systemDefault()));
     }
 
-    /** Says something, and waits for the answer. */
+    /** Executes a command and waits for its reply. */
     public Outcome say(Input order) {
         return ask(() -> on(order));
     }
 
-    /** How all services are. */
+    /** Returns the status of all services. */
     public List<ServiceView> views() {
         return ask(() -> monitoring.views(now()));
     }
 
-    /** Whether services are asked. */
+    /** Returns whether checks are running. */
     public boolean isRunning() {
         return ask(() -> monitoring.isRunning());
     }
 
-    /** What it works by. */
+    /** Returns the current configuration. */
     public MonitorConfig config() {
         return ask(() -> config);
     }
 
-    /** The last alerts, as Mon writes them: kind, group, service, second, program, summary. */
+    /** Returns the recent alerts in Mon's format: type, group, service, epoch second, program, summary. */
     public List<String> alertHistory() {
         return ask(() -> List.copyOf(alerts));
     }
 
-    /** The last failures: group, service, second, summary. */
+    /** Returns the recent failures: group, service, epoch second, summary. */
     public List<String> failureHistory() {
         return ask(() -> List.copyOf(failures));
     }
 
-    /** Goes on by another configuration; what is known of services that stay is kept. */
+    /** Applies a new configuration, keeping the state of the services that remain. */
     public void become(MonitorConfig next) {
         boolean _ =
                 ask(
@@ -234,7 +223,7 @@ public final class MonitorNode implements AutoCloseable {
                 step();
             }
         } catch (InterruptedException asked) {
-            LOG.debug("the monitoring ends");
+            LOG.debug("monitoring thread interrupted");
         }
     }
 
@@ -254,8 +243,8 @@ public final class MonitorNode implements AutoCloseable {
                 mark();
             }
         } catch (RuntimeException defect) {
-            // one service must not take the others with it
-            LOG.error("a defect of the monitoring", defect);
+            // A bug that affects one service must not stop the others.
+            LOG.error("internal error in the monitoring thread", defect);
         }
     }
 
@@ -277,7 +266,7 @@ public final class MonitorNode implements AutoCloseable {
                 files.note(lines);
             }
         } catch (IOException refused) {
-            LOG.error("availability cannot be written down: {}", refused.toString());
+            LOG.error("cannot write the availability data: {}", refused.toString());
         }
     }
 
@@ -320,7 +309,8 @@ public final class MonitorNode implements AutoCloseable {
             }
         }
         note(lines);
-        turns.forEach(this::turned); // who hears of one finds it in the ledger
+        // Emit events after the ledger is written, so that listeners find the change in it.
+        turns.forEach(this::turned);
         return outcome;
     }
 
@@ -348,7 +338,7 @@ public final class MonitorNode implements AutoCloseable {
                         Letters.summary(tell));
     }
 
-    /** Tells the timeline. */
+    /** Reports a state change to the timeline. */
     private void turned(Effect.Measured measured) {
         Presence before =
                 Objects.requireNonNullElse(
@@ -367,11 +357,11 @@ public final class MonitorNode implements AutoCloseable {
         try {
             files.note(lines);
         } catch (IOException refused) {
-            LOG.error("availability cannot be written down: {}", refused.toString());
+            LOG.error("cannot write the availability data: {}", refused.toString());
         }
     }
 
-    /** Ends; what was measured is written down. */
+    /** Stops monitoring and saves the state and measurements. */
     @Override
     public void close() throws IOException {
         tasks.add(

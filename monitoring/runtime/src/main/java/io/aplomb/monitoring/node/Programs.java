@@ -16,26 +16,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Finds the programs that a mon.cf names. A script in the folders comes first, as for Mon; where
- * there is none, the one that is built in serves. A name that begins with {@value #BUILT_IN} is the
- * built-in one in any case.
- */
+/** Resolver for the monitor and alert programs that a mon.cf names. As in Mon, a script in the search directories takes precedence; otherwise the built-in implementation is used. The prefix {@value #BUILT_IN} always selects the built-in one. */
 final class Programs {
 
     private static final String BUILT_IN = "aplomb:";
 
     private Programs() {}
 
-    /** A program. */
+    /** Resolved program. */
     sealed interface Program {
-        /** On the disk. */
+        /** External script. */
         record OnDisk(Path file) implements Program {}
 
-        /** A monitor of ours. */
+        /** Built-in monitor. */
         record OurProbe(Probe probe) implements Program {}
 
-        /** An alert of ours, with its name. */
+        /** Built-in alert, with the prefix removed from its name. */
         record OurAlert(Invocation alert) implements Program {}
     }
 
@@ -51,7 +47,7 @@ final class Programs {
                 : named.program();
     }
 
-    /** Empty where there is none. */
+    /** Resolves the program, or returns empty if it does not exist. */
     static Optional<Program> monitor(ScriptPlaces places, Invocation named) throws WordsException {
         Optional<Path> script = script(places.monitors(), named);
         return script.isPresent()
@@ -59,7 +55,7 @@ final class Programs {
                 : Probes.of(plainName(named), named.words()).map(Program.OurProbe::new);
     }
 
-    /** Empty where there is none. */
+    /** Resolves the program, or returns empty if it does not exist. */
     static Optional<Program> alert(ScriptPlaces places, Invocation named) {
         Optional<Path> script = script(places.alerts(), named);
         if (script.isPresent()) {
@@ -76,7 +72,7 @@ final class Programs {
                 : Optional.empty();
     }
 
-    /** What is missing, or does not understand its words. */
+    /** Returns diagnostics for programs that are missing or have invalid arguments. */
     static List<Diagnostic> check(MonitorConfig config) {
         ScriptPlaces places = ScriptPlaces.of(config.settings().places());
         List<Diagnostic> found = new ArrayList<>();
@@ -123,13 +119,13 @@ final class Programs {
             builtIn.forEach(known::add);
             String near =
                     Suggestions.nearest(plainName(named), known)
-                            .map(each -> "did you mean '%s'? Else ".formatted(each))
+                            .map(each -> "did you mean '%s'? Otherwise ".formatted(each))
                             .orElse("");
             found.add(
                     error(
                             named,
                             "there is no program '%s'".formatted(named.program()),
-                            "%sput it into %s; built in are %s"
+                            "%sput it into %s; built-in programs: %s"
                                     .formatted(
                                             near, folders.getFirst(), String.join(", ", known))));
         } else if (program.get() instanceof Program.OnDisk(Path file)

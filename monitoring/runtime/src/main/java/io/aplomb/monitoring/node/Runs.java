@@ -17,19 +17,19 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs monitors and alerts, each on a thread of its own. */
+/** Runner that executes each monitor and alert on its own virtual thread. Thread-safe. */
 final class Runs implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
 
-    /** A monitor that hangs would have its service never be asked again. */
+    /** Time limit without which a hanging monitor would block all further checks of its service. */
     private static final long MONITOR_MS = 600_000;
 
     private static final long ALERT_MS = 300_000;
     private static final long LAST_ALERTS_MS = 3_000;
     private static final long SECOND_MS = 1_000;
 
-    /** What the shell says of a program that cannot be run. */
+    /** The shell's exit status for a command that cannot be run. */
     private static final int NOT_RUN = 127;
 
     private final ScriptPlaces places;
@@ -38,9 +38,7 @@ final class Runs implements AutoCloseable {
     private final ExecutorService monitors = Executors.newVirtualThreadPerTaskExecutor();
     private final ExecutorService alerts = Executors.newVirtualThreadPerTaskExecutor();
 
-    /**
-     * @param answers takes what monitors say; from any thread
-     */
+    /** Creates the runner. @param answers receives monitor results, on any thread */
     Runs(ScriptPlaces places, Messengers messengers, Consumer<Input.Answered> answers) {
         this.places = places;
         this.messengers = messengers;
@@ -59,7 +57,7 @@ final class Runs implements AutoCloseable {
                                                 answer.exit(),
                                                 answer.output()));
                             } catch (InterruptedException ended) {
-                                LOG.debug("{} is asked no more", ask.service().name());
+                                LOG.debug("check of {} cancelled", ask.service().name());
                             }
                         });
     }
@@ -82,7 +80,7 @@ final class Runs implements AutoCloseable {
                     yield result.timedOut()
                             ? new Probe.Answer(
                                     NOT_RUN,
-                                    "%s did not end in %d s\n%s"
+                                    "%s did not finish within %d s\n%s"
                                             .formatted(
                                                     name, MONITOR_MS / SECOND_MS, result.output()))
                             : new Probe.Answer(result.exit(), result.output());
@@ -92,8 +90,8 @@ final class Runs implements AutoCloseable {
         } catch (IOException | WordsException refused) {
             return new Probe.Answer(NOT_RUN, "%s: %s".formatted(name, refused.getMessage()));
         } catch (RuntimeException defect) {
-            LOG.error("a defect of {}", name, defect);
-            return new Probe.Answer(NOT_RUN, name + " has a defect: " + defect);
+            LOG.error("internal error in {}", name, defect);
+            return new Probe.Answer(NOT_RUN, name + " failed with an internal error: " + defect);
         }
     }
 
@@ -117,11 +115,11 @@ final class Runs implements AutoCloseable {
                             try {
                                 told(tell);
                             } catch (IOException refused) {
-                                LOG.error("{} told nobody: {}", name, refused.getMessage());
+                                LOG.error("alert {} failed: {}", name, refused.getMessage());
                             } catch (InterruptedException ended) {
-                                LOG.warn("{} was broken off", name);
+                                LOG.warn("alert {} was interrupted", name);
                             } catch (RuntimeException defect) {
-                                LOG.error("a defect of {}", name, defect);
+                                LOG.error("internal error in {}", name, defect);
                             }
                         });
     }
@@ -159,7 +157,7 @@ final class Runs implements AutoCloseable {
         }
     }
 
-    /** As Mon 1.3.6 calls them; -l, of which its manual speaks, it does not give. */
+    /** Returns the command line as Mon 1.3.6 builds it. Mon does not pass the -l option that its manual describes. */
     private static List<String> words(String file, Effect.Tell tell) {
         List<String> words =
                 new ArrayList<>(
@@ -180,14 +178,14 @@ final class Runs implements AutoCloseable {
         return words;
     }
 
-    /** Monitors are broken off; alerts have a moment to get through. */
+    /** Interrupts the monitors and gives running alerts a short time to finish. */
     @Override
     public void close() {
         var _ = monitors.shutdownNow();
         alerts.shutdown();
         try {
             if (!alerts.awaitTermination(LAST_ALERTS_MS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("alerts under way are broken off");
+                LOG.warn("interrupting alerts that are still running");
             }
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();

@@ -11,33 +11,23 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program of Mon's kind. Blocks; an interrupt kills it with all that it started. */
+/** Runner for an external Mon monitor or alert. Blocks; an interrupt kills the process and its descendants. */
 final class Script {
 
-    /** Output beyond this is read and forgotten. */
+    /** Output beyond this limit is read and discarded. */
     private static final int MOST_OUTPUT = 256 * 1024;
 
-    /** What the program started may hold its output open: that is not waited for. */
+    /** How long to wait for remaining output after exit, since a descendant may keep the pipe open. */
     private static final long LAST_WORDS_MS = 500;
 
     private static final int CHUNK = 8192;
 
     private Script() {}
 
-    /**
-     * What came of it.
-     *
-     * @param timedOut whether it was killed, for it took too long
-     */
+    /** Result of a run. @param timedOut whether the process was killed for exceeding the time limit */
     record Result(int exit, String output, boolean timedOut) {}
 
-    /**
-     * Runs it.
-     *
-     * @param environment beside this process's own
-     * @param input for it to read
-     * @throws IOException when it cannot be started
-     */
+    /** Runs a program. @param environment variables to add to this process's environment @param input the program's standard input @throws IOException if it cannot be started */
     static Result run(
             List<String> words, Map<String, String> environment, String input, long limitMs)
             throws IOException, InterruptedException {
@@ -90,7 +80,7 @@ final class Script {
         }
     }
 
-    /** Who does not read it needs not. */
+    /** Writes the input, ignoring errors because the program need not read it. */
     private static void write(Process process, String input) {
         try (OutputStream out = process.getOutputStream()) {
             out.write(input.getBytes(StandardCharsets.UTF_8));

@@ -9,13 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Where Mon's scripts are, and the folders that they are told. Relative ones are in the base
- * folder.
- *
- * @param monitors searched in this order
- * @param alerts searched in this order
- */
+/** Search paths for Mon's scripts, and the directories that are passed to them. Relative paths are resolved against the base directory. @param monitors monitor directories in search order @param alerts alert directories in search order */
 record ScriptPlaces(
         List<Path> monitors, List<Path> alerts, Path state, Path logs, Path configuration) {
 
@@ -27,7 +21,7 @@ record ScriptPlaces(
     private static final String AUTHORITY = "auth.cf";
     private static final String LOGS = "/var/log/mon";
 
-    /** What is not set is where Mon has it. */
+    /** Resolves the configured locations, using Mon's defaults for those not set. */
     static ScriptPlaces of(Places places) {
         Path base = Path.of(or(places.base(), BASE)).toAbsolutePath();
         Path configuration = Path.of(or(places.configuration(), CONFIGURATION)).toAbsolutePath();
@@ -39,7 +33,7 @@ record ScriptPlaces(
                 configuration);
     }
 
-    /** Who may send traps. */
+    /** Returns the path of auth.cf, which lists the authorized trap senders. */
     static Path authority(Places places) {
         return of(places).configuration().resolve(or(places.authority(), AUTHORITY));
     }
@@ -56,7 +50,7 @@ record ScriptPlaces(
                 .toList();
     }
 
-    /** The first that is there. */
+    /** Returns the first match in the directories. */
     static Optional<Path> find(List<Path> folders, String program) {
         return folders.stream()
                 .map(folder -> folder.resolve(program))
@@ -64,7 +58,7 @@ record ScriptPlaces(
                 .findFirst();
     }
 
-    /** What scripts are told. */
+    /** Returns the environment variables that pass the directories to scripts. */
     Map<String, String> variables() {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("MON_STATEDIR", state.toString());

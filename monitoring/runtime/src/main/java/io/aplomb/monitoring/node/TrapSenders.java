@@ -8,15 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.codec.digest.Crypt;
 
-/**
- * Whose traps are taken: the trap section of Mon's auth.cf, lines of host, user and password as
- * crypt(3) has it; an asterisk for any host or any user.
- */
+/** Authorized trap senders, from the trap section of Mon's auth.cf. Each line has a host, a user and a crypt(3) password hash; an asterisk matches any host or user. */
 record TrapSenders(List<Sender> senders) {
 
     private static final String ANY = "*";
 
-    /** One line. */
+    /** One entry of the trap section. */
     record Sender(String host, String user, String password) {
 
         boolean mayBe(String address, String name, String secret) {
@@ -27,11 +24,7 @@ record TrapSenders(List<Sender> senders) {
         }
     }
 
-    /**
-     * Reads the file; where there is none, nobody may send.
-     *
-     * @throws IOException where a line makes no sense or a host has no address
-     */
+    /** Reads the file. If it does not exist, no sender is authorized. @throws IOException if a line is invalid or a host cannot be resolved */
     static TrapSenders read(Path file) throws IOException {
         List<Sender> senders = new ArrayList<>();
         boolean traps = false;
@@ -45,7 +38,7 @@ record TrapSenders(List<Sender> senders) {
                 String[] cells = text.split("\\s+");
                 if (cells.length != 3) {
                     throw new IOException(
-                            "%s:%d: a sender of traps has a host, a user and a password"
+                            "%s:%d: a trap sender requires a host, a user and a password"
                                     .formatted(file, number));
                 }
                 String host = cells[0].equals(ANY) ? ANY : address(cells[0]);

@@ -18,15 +18,12 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes what services tell of themselves: Mon's traps, by UDP, as Mon::Client sends them. A
- * datagram has lines of the form {@code tag='value'}, with {@code \0a} for odd characters.
- */
+/** UDP listener for Mon traps as sent by Mon::Client. A datagram consists of {@code tag='value'} lines, with special characters escaped as in {@code \0a}. */
 final class TrapSocket implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
 
-    /** Mon's, registered with IANA. */
+    /** Mon's port, registered with IANA. */
     private static final int USUAL_PORT = 2583;
 
     private static final int LARGEST = 65_535;
@@ -43,11 +40,7 @@ final class TrapSocket implements AutoCloseable {
         this.taker = taker;
     }
 
-    /**
-     * Listens from now on.
-     *
-     * @param taker is told from a thread of the socket
-     */
+    /** Starts listening. @param taker receives the traps on the socket's thread */
     static TrapSocket open(Traps where, TrapSenders senders, Consumer<Input.Trapped> taker)
             throws IOException {
         int port = where.port() == 0 ? USUAL_PORT : where.port();
@@ -61,7 +54,7 @@ final class TrapSocket implements AutoCloseable {
             return traps;
         } catch (IOException taken) {
             throw new IOException(
-                    "traps cannot be taken at %s: %s; name another port with -t"
+                    "cannot listen for traps on %s: %s; specify another port with -t"
                             .formatted(address, taken.getMessage()),
                     taken);
         }
@@ -93,10 +86,10 @@ final class TrapSocket implements AutoCloseable {
         }
         Optional<Input.Trapped> trap = trap(tags);
         if (trap.isEmpty()) {
-            LOG.warn("a trap from {} names no group, service and status", from);
+            LOG.warn("trap from {} lacks a group, service or status", from);
             return;
         }
-        LOG.info("a trap from {} for {}", from, trap.get().service());
+        LOG.info("trap from {} for {}", from, trap.get().service());
         taker.accept(trap.get());
     }
 

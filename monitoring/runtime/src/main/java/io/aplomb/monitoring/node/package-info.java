@@ -1,7 +1,4 @@
-/**
- * Monitored services on this machine: runs monitors and alerts, keeps what was measured. What is to
- * be done is decided in {@link io.aplomb.monitoring.watch.Monitoring}.
- */
+/** Runtime for service monitoring: runs monitors and alerts and stores the measurements. {@link io.aplomb.monitoring.watch.Monitoring} makes the decisions. */
 @NullMarked
 package io.aplomb.monitoring.node;
 

@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Databases. Without a user their greeting is enough: it says whether the server takes anybody.
- * With one he logs in and asks something, by the driver that is installed ({@link Drivers}).
- */
+/** Database monitors. Without a user, they only check that the server accepts connections. With a user, they log in and run a query through the installed JDBC driver ({@link Drivers}). */
 final class DatabaseProbes {
 
     private static final int MYSQL = 3306;
@@ -25,19 +22,16 @@ final class DatabaseProbes {
     private static final Set<String> VALUED =
             Set.of("mode", "port", "username", "password", "database", "timeout", "query");
 
-    /** Errors of a server that is there, though it does not know us: SQLSTATE class 28 and 3D. */
+    /** SQLSTATE classes of errors that show that the server is up but rejects the user or database. */
     private static final List<String> ALIVE = List.of("28", "3D");
 
     private DatabaseProbes() {}
 
-    /**
-     * {@code msql-mysql.monitor --mode mysql [--port n] [--username u --password p --database d]
-     * [--timeout seconds]}, and beyond Mon's {@code --query}.
-     */
+    /** Creates {@code msql-mysql.monitor --mode mysql [--port n] [--username u --password p --database d] [--timeout seconds]}. {@code --query} is an extension. */
     static Probe mysql(List<String> words) throws WordsException {
         Words read = Words.of(words, VALUED, Set.of());
         if (!read.text("mode").orElse("mysql").equalsIgnoreCase("mysql")) {
-            throw new WordsException("it knows --mode mysql only");
+            throw new WordsException("only --mode mysql is supported");
         }
         int port = read.port("port", MYSQL);
         int timeoutMs = read.timeoutMs("timeout", 60);
@@ -51,14 +45,14 @@ final class DatabaseProbes {
                                         : mysql(host, port, timeoutMs));
     }
 
-    /** The server speaks first: its version, or an error. */
+    /** Reads the server's greeting, which contains its version or an error. */
     private static String mysql(String host, int port, int timeoutMs) throws IOException {
         try (Socket socket = Lines.connect(host, port, timeoutMs)) {
             InputStream in = socket.getInputStream();
             byte[] head = Lines.octets(in, 4);
             int length = (head[0] & 0xff) | (head[1] & 0xff) << 8 | (head[2] & 0xff) << 16;
             if (length < 2 || length > LARGEST_GREETING) {
-                throw new WrongAnswerException("it is no MySQL or MariaDB");
+                throw new WrongAnswerException("not a MySQL or MariaDB server");
             }
             byte[] greeting = Lines.octets(in, length);
             if ((greeting[0] & 0xff) == REFUSED) {
@@ -73,7 +67,7 @@ final class DatabaseProbes {
         }
     }
 
-    /** {@code postgresql.monitor}, with the options of the other one. */
+    /** Creates {@code postgresql.monitor}, which has the same options as the MySQL monitor. */
     static Probe postgresql(List<String> words) throws WordsException {
         Words read = Words.of(words, VALUED, Set.of());
         int port = read.port("port", POSTGRESQL);
@@ -88,7 +82,7 @@ final class DatabaseProbes {
                                         : postgresql(host, port, timeoutMs));
     }
 
-    /** As pg_isready(1) does: it begins to log in, and looks whether the server goes along. */
+    /** Sends a startup message and checks the response, as pg_isready(1) does. */
     private static String postgresql(String host, int port, int timeoutMs) throws IOException {
         byte[] words = "user\0aplomb\0database\0postgres\0\0".getBytes(StandardCharsets.US_ASCII);
         ByteBuffer startup = ByteBuffer.allocate(8 + words.length);
@@ -98,25 +92,25 @@ final class DatabaseProbes {
             InputStream in = socket.getInputStream();
             int kind = in.read();
             if (kind == 'R') {
-                return "it takes connections";
+                return "accepting connections";
             }
             if (kind != 'E') {
-                throw new WrongAnswerException("it is no PostgreSQL");
+                throw new WrongAnswerException("not a PostgreSQL server");
             }
             int length = ByteBuffer.wrap(Lines.octets(in, 4)).getInt() - 4;
             if (length < 1 || length > LARGEST_GREETING) {
-                throw new WrongAnswerException("it is no PostgreSQL");
+                throw new WrongAnswerException("not a PostgreSQL server");
             }
             String error = new String(Lines.octets(in, length), StandardCharsets.UTF_8);
             String state = field(error, 'C');
             if (ALIVE.stream().noneMatch(state::startsWith)) {
                 throw new WrongAnswerException(field(error, 'M'));
             }
-            return "it takes connections";
+            return "accepting connections";
         }
     }
 
-    /** Of an error: a letter, its text, a zero. */
+    /** Returns a field of an ErrorResponse, where each field is a type letter and a NUL-terminated string. */
     private static String field(String error, char letter) {
         for (String each : error.split("\0", -1)) {
             if (!each.isEmpty() && each.charAt(0) == letter) {

@@ -14,14 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Room on disks: {@code freespace.monitor path:least[:inodes] ... ;;}. The least that must be free
- * is in kilobytes, with {@code M}, {@code G} or {@code T} in larger units, or with {@code %} a part
- * of the whole. A path on which nothing is mounted is a failure.
- *
- * @param path where a file system is mounted
- * @param share whether the amounts are parts of the whole
- */
+/** Free disk space monitor: {@code freespace.monitor path:minimum[:inodes] ... ;;}. The minimum is in kilobytes, in larger units with {@code M}, {@code G} or {@code T}, or a percentage with {@code %}. A path that is not a mount point fails. @param path the mount point @param share whether the minimum is a percentage */
 record DiskProbe(String path, double least, boolean share, double inodes, boolean inodeShare) {
 
     private static final Pattern FORM =
@@ -30,7 +23,7 @@ record DiskProbe(String path, double least, boolean share, double inodes, boolea
     private static final double KILO = 1024;
     private static final double PERCENT = 100;
 
-    /** Mon wants that many free unless somebody says otherwise. */
+    /** Mon's default for the minimum percentage of free inodes. */
     private static final double USUAL_INODES = 10;
 
     static Probe of(List<String> words) throws WordsException {
@@ -45,7 +38,7 @@ record DiskProbe(String path, double least, boolean share, double inodes, boolea
             disks.add(of(matcher));
         }
         if (disks.isEmpty()) {
-            throw new WordsException("name a disk and what must be free on it, as in /var:10%");
+            throw new WordsException("specify a mount point and its minimum free space, as in /var:10%");
         }
         return _ -> {
             List<String> bad = new ArrayList<>();
@@ -98,7 +91,7 @@ record DiskProbe(String path, double least, boolean share, double inodes, boolea
         }
     }
 
-    /** Inodes in all, and free ones, by stat(1); Java does not tell them. */
+    /** Returns the total and free inode counts from stat(1), since the JDK does not expose them. */
     private double[] files() throws IOException {
         Process stat = new ProcessBuilder("stat", "-f", "-c", "%c %d", path).start();
         String said;

@@ -11,19 +11,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * Asks a name server (RFC 1035, section 4.1).
- *
- * @param type {@link #ADDRESS} or {@link #ZONE}
- */
+/** DNS query over UDP (RFC 1035, section 4.1). @param type {@link #ADDRESS} or {@link #ZONE} */
 record DnsQuestion(String name, int type) {
 
     static final int PORT = 53;
 
-    /** For the addresses of a name. */
+    /** Query type A. */
     static final int ADDRESS = 1;
 
-    /** For the serial number of a zone: SOA. */
+    /** Query type SOA, which returns a zone's serial number. */
     static final int ZONE = 6;
 
     private static final int HEADER = 12;
@@ -33,24 +29,20 @@ record DnsQuestion(String name, int type) {
     private static final int AUTHORITATIVE = 0x04;
     private static final int CODES = 0x0f;
 
-    /** Behind the name of a question: type and class. */
+    /** Bytes after the name in a question: type and class. */
     private static final int QUESTION_REST = 4;
 
-    /** Behind the name of an answer: type, class, time to live, length. */
+    /** Bytes after the name in an answer: type, class, TTL and length. */
     private static final int ANSWER_REST = 10;
 
-    /** The first octet of a name that goes on elsewhere. */
+    /** Minimum first byte of a compression pointer. */
     private static final int POINTER = 0xc0;
 
     private static final String[] ERRORS = {
-        "", "the question is not understood", "the server fails", "there is no such name"
+        "", "format error", "server failure", "no such name"
     };
 
-    /**
-     * What the server says.
-     *
-     * @param serial of the zone; 0 where something else was asked
-     */
+    /** Parsed response. @param serial the zone's serial number, or 0 for other query types */
     record Reply(boolean authoritative, long serial) {}
 
     Reply ask(InetSocketAddress server, int timeoutMs) throws IOException {
@@ -64,13 +56,13 @@ record DnsQuestion(String name, int type) {
             socket.receive(answer);
             return judged(id, ByteBuffer.wrap(answer.getData(), 0, answer.getLength()));
         } catch (BufferUnderflowException cut) {
-            throw new WrongAnswerException("an answer that is cut off");
+            throw new WrongAnswerException("truncated response");
         }
     }
 
     private Reply judged(int id, ByteBuffer answer) throws IOException {
         if (answer.remaining() < HEADER || Short.toUnsignedInt(answer.getShort(0)) != id) {
-            throw new WrongAnswerException("an answer to another question");
+            throw new WrongAnswerException("response does not match the query");
         }
         int code = answer.get(3) & CODES;
         if (code > 0) {
@@ -79,14 +71,14 @@ record DnsQuestion(String name, int type) {
         }
         if (answer.getShort(ANSWERS_AT) == 0) {
             throw new WrongAnswerException(
-                    (type == ZONE ? "it does not know the zone %s" : "%s has no address")
+                    (type == ZONE ? "unknown zone %s" : "%s has no address")
                             .formatted(name));
         }
         boolean authoritative = (answer.get(2) & AUTHORITATIVE) != 0;
         return new Reply(authoritative, type == ZONE ? serial(answer) : 0);
     }
 
-    /** Section 3.3.13: two names, then the serial number. */
+    /** Returns the SOA serial number, which follows two names (RFC 1035 section 3.3.13). */
     private static long serial(ByteBuffer answer) {
         skip(answer, HEADER);
         skipName(answer);
@@ -116,17 +108,17 @@ record DnsQuestion(String name, int type) {
 
     private byte[] question(int id) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        // one question, recursion desired
+        // Header: one question, recursion desired.
         out.writeBytes(new byte[] {(byte) (id >>> 8), (byte) id, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0});
         for (String label : name.split("\\.")) {
             byte[] octets = label.getBytes(StandardCharsets.UTF_8);
             if (octets.length == 0 || octets.length > LARGEST_LABEL) {
-                throw new IOException(name + " is no name");
+                throw new IOException(name + " is not a valid name");
             }
             out.write(octets.length);
             out.writeBytes(octets);
         }
-        // the end of the name, the type, class IN
+        // Root label, query type and class IN.
         out.writeBytes(new byte[] {0, 0, (byte) type, 0, 1});
         return out.toByteArray();
     }

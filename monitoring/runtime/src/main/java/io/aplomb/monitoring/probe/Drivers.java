@@ -18,19 +18,14 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
 
-/**
- * A query by JDBC. The driver is the machine's own, where its distribution puts it.
- *
- * @param kind as addresses of JDBC name it
- * @param query that must not fail
- */
+/** JDBC query that uses the driver installed by the distribution. @param kind the JDBC subprotocol @param query the query that must succeed */
 record Drivers(
         Driver driver, String kind, int port, String database, Properties login, String query) {
 
     private static final Path FOLDER = Path.of("/usr/share/java");
     private static final int SECOND_MS = 1000;
 
-    /** Of Debian and its kin, and of Red Hat and its kin. */
+    /** Driver file names in Debian-based and Red Hat-based distributions. */
     private static final Map<String, List<String>> FILES =
             Map.of(
                     "mariadb", List.of("mariadb-java-client.jar"),
@@ -41,7 +36,7 @@ record Drivers(
                     "mariadb", "libmariadb-java or mariadb-java-client",
                     "postgresql", "libpostgresql-jdbc-java or postgresql-jdbc");
 
-    /** Empty where nobody is to log in. */
+    /** Returns the query, or empty if no user is configured. */
     static Optional<Drivers> of(String kind, Words words, int port, int timeoutMs)
             throws WordsException {
         Optional<String> user = words.text("username");
@@ -65,7 +60,7 @@ record Drivers(
                         words.text("query").orElse("SELECT 1")));
     }
 
-    /** One that begins with a slash is the name of a file. */
+    /** Returns the password. A value that starts with a slash names a file that contains it. */
     private static String password(String text) throws WordsException {
         if (!text.startsWith("/")) {
             return text;
@@ -83,7 +78,7 @@ record Drivers(
                 Path file = FOLDER.resolve(name);
                 if (Files.exists(file)) {
                     URL[] urls = {file.toUri().toURL()};
-                    // it stays open for as long as the driver is used
+                    // The class loader stays open for as long as the driver is in use.
                     URLClassLoader loader =
                             new URLClassLoader(urls, Drivers.class.getClassLoader());
                     return ServiceLoader.load(Driver.class, loader).findFirst().orElseThrow();
@@ -93,7 +88,7 @@ record Drivers(
             throw new IllegalStateException(impossible);
         }
         throw new WordsException(
-                "to log in it needs a driver: install %s, or leave --username away"
+                "logging in requires a JDBC driver: install %s, or omit --username"
                         .formatted(PACKAGES.get(kind)));
     }
 
@@ -103,7 +98,7 @@ record Drivers(
         try (Connection connection = driver.connect(url, login);
                 Statement statement = connection.createStatement()) {
             boolean _ = statement.execute(query);
-            return "'%s' was answered".formatted(query);
+            return "'%s' succeeded".formatted(query);
         } catch (SQLException failure) {
             throw new WrongAnswerException(String.valueOf(failure.getMessage()));
         }

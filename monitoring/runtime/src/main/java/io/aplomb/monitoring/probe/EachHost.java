@@ -12,27 +12,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/**
- * Asks all hosts at once, and answers as Mon's monitors do: those that fail in the first line, by
- * name, and what was wrong with each behind it.
- */
+/** Runs a check on all hosts in parallel and formats the output like Mon's monitors: the failing hosts on the first line, followed by the details for each host. */
 final class EachHost {
 
     private EachHost() {}
 
-    /** Asks one host. */
+    /** Check of one host. */
     @FunctionalInterface
     interface Question {
-        /**
-         * Asks.
-         *
-         * @return what there is to say of a host that does well
-         * @throws IOException with what is wrong
-         */
+        /** Checks the host. @return details about the healthy host @throws IOException if the check fails; the message gives the reason */
         String ask(String host) throws IOException, InterruptedException;
     }
 
-    /** A host answered, but not what it should. */
+    /** Thrown if a host responds, but not as expected. */
     static final class WrongAnswerException extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -70,8 +62,8 @@ final class EachHost {
     private static String reason(Throwable failure) {
         String message = failure.getMessage();
         return switch (failure) {
-            case java.net.UnknownHostException _ -> "nobody knows its address";
-            case java.net.SocketTimeoutException _ -> "no answer in time";
+            case java.net.UnknownHostException _ -> "unknown host";
+            case java.net.SocketTimeoutException _ -> "timed out";
             default ->
                     message == null || message.isBlank()
                             ? failure.getClass().getSimpleName()

@@ -15,10 +15,7 @@ import javax.naming.directory.InitialDirContext;
 import javax.naming.directory.SearchControls;
 import javax.naming.directory.SearchResult;
 
-/**
- * A directory: {@code ldap.monitor [-port n] [-basedn dn] [-filter f] [-attribute a -value v]}.
- * Without {@code -basedn} it is enough that the server takes an anonymous user.
- */
+/** LDAP monitor: {@code ldap.monitor [-port n] [-basedn dn] [-filter f] [-attribute a -value v]}. Without {@code -basedn}, an anonymous bind is sufficient. */
 record LdapProbe(
         int port, int timeoutMs, String base, String filter, String attribute, String value) {
 
@@ -42,7 +39,7 @@ record LdapProbe(
         return hosts -> EachHost.ask(hosts, probe::ask);
     }
 
-    // the interface of the platform asks for one
+    // JNDI requires a Hashtable.
     @SuppressWarnings("JdkObsolete")
     private Hashtable<String, String> environment(String host) {
         Hashtable<String, String> environment = new Hashtable<>();
@@ -58,7 +55,7 @@ record LdapProbe(
         try {
             DirContext directory = new InitialDirContext(environment(host));
             try {
-                return base.isEmpty() ? "it answers" : search(directory);
+                return base.isEmpty() ? "bind succeeded" : search(directory);
             } finally {
                 directory.close();
             }
@@ -68,7 +65,7 @@ record LdapProbe(
         }
     }
 
-    @SuppressWarnings("BanJNDI") // entries are read as text; no objects are made of them
+    @SuppressWarnings("BanJNDI") // Entries are only read as text and never deserialized.
     private String search(DirContext directory) throws NamingException, IOException {
         SearchControls controls = new SearchControls();
         controls.setSearchScope(SearchControls.SUBTREE_SCOPE);
@@ -88,7 +85,7 @@ record LdapProbe(
         }
         found.close();
         if (entries == 0) {
-            throw new WrongAnswerException("nothing is found under " + base);
+            throw new WrongAnswerException("no entries found under " + base);
         }
         return "%d entries".formatted(entries);
     }

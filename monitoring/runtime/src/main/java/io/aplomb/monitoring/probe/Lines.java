@@ -7,14 +7,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Connections of probes, and what comes from them. Every wait is bounded. */
+/** Socket operations for probes, all bounded by timeouts. */
 final class Lines {
 
     private static final int LONGEST_LINE = 4096;
 
     private Lines() {}
 
-    /** Connects; the time holds for each later wait, too. */
+    /** Connects. The timeout also applies to each later read. */
     static Socket connect(String host, int port, int timeoutMs) throws IOException {
         Socket socket = new Socket();
         try {
@@ -27,16 +27,16 @@ final class Lines {
         }
     }
 
-    /** The next line, without its end. */
+    /** Reads a line, without its terminator. */
     static String line(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         int next = in.read();
         while (next != '\n') {
             if (next < 0) {
-                throw new WrongAnswerException("the connection ended");
+                throw new WrongAnswerException("connection closed");
             }
             if (line.length() == LONGEST_LINE) {
-                throw new WrongAnswerException("a line without an end");
+                throw new WrongAnswerException("line too long");
             }
             line.append((char) next);
             next = in.read();
@@ -47,7 +47,7 @@ final class Lines {
     static byte[] octets(InputStream in, int count) throws IOException {
         byte[] octets = in.readNBytes(count);
         if (octets.length < count) {
-            throw new WrongAnswerException("the connection ended");
+            throw new WrongAnswerException("connection closed");
         }
         return octets;
     }

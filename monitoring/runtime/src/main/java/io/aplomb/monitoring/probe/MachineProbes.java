@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** This machine: load, memory, temperature, processes. Their lines in a mon.cf end with ;; . */
+/** Monitors of the local machine: load, memory, temperature and processes. Their lines in mon.cf end with {@code ;;}. */
 final class MachineProbes {
 
     private static final Path PROC = Path.of("/proc");
@@ -24,30 +24,30 @@ final class MachineProbes {
     private static final int USUAL_LIMIT = 90;
     private static final int MILLI = 1000;
 
-    /** Sensors without a limit of their own; more than this is told by broken ones. */
+    /** Cap on a sensor's limit, because faulty sensors report higher ones. */
     private static final int HIGHEST_DEGREES = 120;
 
     private static final Pattern PROCESS = Pattern.compile("(.+?):(\\d*)-(\\d*)");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}(\\.\\d{1,6})?");
 
-    /** Of a script the process that counts is the script. */
+    /** For these interpreters, the script's name is used as the process name. */
     private static final Pattern INTERPRETER = Pattern.compile("(perl|python|lua|bash|sh)[\\d.]*");
 
     private MachineProbes() {}
 
     private static double number(String word) throws WordsException {
         if (!NUMBER.matcher(word).matches()) {
-            throw new WordsException("'%s' is no number".formatted(word));
+            throw new WordsException("'%s' is not a number".formatted(word));
         }
         return Double.parseDouble(word);
     }
 
-    /** {@code loadavg.monitor 1min 5min 15min [percent]}: load, and memory with swap in use. */
+    /** Creates {@code loadavg.monitor 1min 5min 15min [percent]}, which checks the load and the combined use of memory and swap. */
     static Probe load(List<String> words) throws WordsException {
         List<String> limits = Words.of(words, Set.of(), Set.of()).others();
         if (limits.size() < 3 || limits.size() > 4) {
             throw new WordsException(
-                    "it wants the highest load of 1, 5 and 15 minutes, such as 8 6 4");
+                    "specify the maximum load over 1, 5 and 15 minutes, such as 8 6 4");
         }
         double[] highest = new double[3];
         for (int i = 0; i < highest.length; i++) {
@@ -70,7 +70,7 @@ final class MachineProbes {
         };
     }
 
-    /** {@code memory.monitor [percent]}: memory in use, without what can be freed at once. */
+    /** Creates {@code memory.monitor [percent]}, which checks the memory in use, excluding reclaimable memory. */
     static Probe memory(List<String> words) throws WordsException {
         List<String> limits = Words.of(words, Set.of(), Set.of()).others();
         double highest = limits.isEmpty() ? USUAL_LIMIT : number(limits.getFirst());
@@ -106,7 +106,7 @@ final class MachineProbes {
                 : Answer.bad(String.join(", ", bad) + "\n" + well + "\n");
     }
 
-    /** Empty where it is not there; what belongs to processes may go at any time. */
+    /** Reads a file, or returns an empty string if that fails, since processes may exit at any time. */
     private static String read(Path file) {
         try {
             return Files.readString(file).strip();
@@ -115,10 +115,7 @@ final class MachineProbes {
         }
     }
 
-    /**
-     * {@code linux-temp.monitor [-p percent] [-c cores]}: no sensor is above that part of its
-     * limit, but for so many cores.
-     */
+    /** Creates {@code linux-temp.monitor [-p percent] [-c cores]}, which fails if a sensor exceeds that percentage of its limit. The given number of hot cores is tolerated. */
     static Probe temperature(List<String> words) throws WordsException {
         return temperature(words, SENSORS);
     }
@@ -158,7 +155,7 @@ final class MachineProbes {
         };
     }
 
-    /** In degrees; 0 for none. */
+    /** Returns a sensor's limit in degrees Celsius, or 0 if it has none. */
     private static long limit(Path input, String name) {
         for (String kind : List.of("_max", "_crit")) {
             String text = read(input.resolveSibling(name + kind));
@@ -185,16 +182,16 @@ final class MachineProbes {
         return found;
     }
 
-    /** {@code ps.monitor name:least-most ...}: so many processes of that name run. */
+    /** Creates {@code ps.monitor name:min-max ...}, which checks the number of processes with each name. */
     static Probe processes(List<String> words) throws WordsException {
         List<String> wanted = Words.of(words, Set.of(), Set.of()).others();
         if (wanted.isEmpty()) {
-            throw new WordsException("name a process and how many there may be, as in sshd:1-");
+            throw new WordsException("specify a process name and its allowed count, as in sshd:1-");
         }
         for (String each : wanted) {
             if (!PROCESS.matcher(each).matches()) {
                 throw new WordsException(
-                        "'%s' is not understood: write NAME:LEAST-MOST, as in sshd:1-"
+                        "'%s' is not understood: write NAME:MIN-MAX, as in sshd:1-"
                                 .formatted(each));
             }
         }

@@ -8,12 +8,12 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 
-/** Whether name servers know what they should. */
+/** DNS server monitors. */
 final class NameServerProbes {
 
     private NameServerProbes() {}
 
-    /** {@code dns-query.monitor [-t seconds] [-n name]}: the hosts find the name. */
+    /** Creates {@code dns-query.monitor [-t seconds] [-n name]}, which checks that each host resolves the name. */
     static Probe name(List<String> words) throws WordsException {
         Words read = Words.of(words, Set.of("t", "n", "p"), Set.of());
         int port = read.port("p", DnsQuestion.PORT);
@@ -30,10 +30,7 @@ final class NameServerProbes {
                         });
     }
 
-    /**
-     * {@code dns.monitor -zone zone... -master server [-serial_threshold number] [-timeout
-     * seconds]}: the hosts answer for the zones, as new as the master does.
-     */
+    /** Creates {@code dns.monitor -zone zone... -master server [-serial_threshold number] [-timeout seconds]}, which checks that each host is authoritative for the zones and has the master's serial number. */
     static Probe zones(List<String> words) throws WordsException {
         Words read =
                 Words.of(
@@ -44,8 +41,8 @@ final class NameServerProbes {
         String master = read.text("master").orElse("");
         if (zones.isEmpty() || master.isEmpty()) {
             throw new WordsException(
-                    "name a zone and its master, as in -zone example.org -master ns1; names alone"
-                            + " are for dns-query.monitor -n");
+                    "specify a zone and its master, as in -zone example.org -master ns1;"
+ + " to check a single name, use dns-query.monitor -n");
         }
         int port = read.port("port", DnsQuestion.PORT);
         int timeoutMs = read.timeoutMs("timeout", 5);
@@ -70,11 +67,11 @@ final class NameServerProbes {
     private static void compare(String zone, Reply reply, long newest, int behind)
             throws IOException {
         if (!reply.authoritative()) {
-            throw new WrongAnswerException("it does not answer for " + zone);
+            throw new WrongAnswerException("not authoritative for " + zone);
         }
         if (Math.abs(newest - reply.serial()) > behind) {
             throw new WrongAnswerException(
-                    "%s: it has %d, the master %d".formatted(zone, reply.serial(), newest));
+                    "%s: serial is %d, the master has %d".formatted(zone, reply.serial(), newest));
         }
     }
 }

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 
-/** Whether hosts answer, and speak the protocol that is expected of a port. */
+/** Monitors for reachability, open TCP ports and protocol greetings. */
 final class NetworkProbes {
 
     private static final int TELNET = 23;
@@ -20,7 +20,7 @@ final class NetworkProbes {
 
     private NetworkProbes() {}
 
-    /** {@code fping.monitor [-a] [-r retries] [-s slow-ms] [-t wait-ms]}. */
+    /** Creates {@code fping.monitor [-a] [-r retries] [-s slow-ms] [-t wait-ms]}. */
     static Probe fping(List<String> words) throws WordsException {
         Words read = Words.of(words, Set.of("r", "s", "t"), Set.of("a", "T"));
         int tries = read.number("r", PING_RETRIES) + 1;
@@ -36,17 +36,14 @@ final class NetworkProbes {
         };
     }
 
-    /** {@code ping.monitor [-c count] [-6]}. */
+    /** Creates {@code ping.monitor [-c count] [-6]}. */
     static Probe ping(List<String> words) throws WordsException {
         Words read = Words.of(words, Set.of("c"), Set.of("6"));
         int tries = Math.max(1, read.number("c", 1));
         return hosts -> EachHost.ask(hosts, host -> ping(host, tries, PING_MS, Integer.MAX_VALUE));
     }
 
-    /**
-     * By ICMP where this process may, else by TCP, where a refusal is an answer, too ({@link
-     * InetAddress#isReachable}).
-     */
+    /** Pings by ICMP if permitted, otherwise by TCP, where a refused connection counts as reachable ({@link InetAddress#isReachable}). */
     private static String ping(String host, int tries, int waitMs, int slowMs) throws IOException {
         InetAddress address = InetAddress.getByName(host);
         for (int i = 0; i < tries; i++) {
@@ -62,7 +59,7 @@ final class NetworkProbes {
         throw new WrongAnswerException("no answer");
     }
 
-    /** {@code tcp.monitor [-p port] [-t seconds]}. */
+    /** Creates {@code tcp.monitor [-p port] [-t seconds]}. */
     static Probe tcp(List<String> words) throws WordsException {
         Words read = Words.of(words, Set.of("p", "t"), Set.of());
         int port = read.port("p", TELNET);
@@ -77,13 +74,7 @@ final class NetworkProbes {
                         });
     }
 
-    /**
-     * {@code smtp.monitor [-p port] [-t seconds]} and its like: the greeting says that the server
-     * is ready.
-     *
-     * @param usualPort without {@code -p}
-     * @param ready how a good greeting begins
-     */
+    /** Creates a monitor such as {@code smtp.monitor [-p port] [-t seconds]}, which checks the server's greeting. @param usualPort the default port @param ready the expected prefix of the greeting */
     static Probe greeting(List<String> words, int usualPort, String ready) throws WordsException {
         Words read = Words.of(words, Set.of("p", "t"), Set.of());
         int port = read.port("p", usualPort);
@@ -91,7 +82,7 @@ final class NetworkProbes {
         return hosts -> EachHost.ask(hosts, host -> greeting(host, port, timeoutMs, ready));
     }
 
-    /** RFC 5321, section 4.2: a line with a hyphen behind its code is not the last one. */
+    /** Reads the greeting. A hyphen after the code marks a continuation line (RFC 5321, section 4.2). */
     private static String greeting(String host, int port, int timeoutMs, String ready)
             throws IOException {
         try (Socket socket = Lines.connect(host, port, timeoutMs)) {
@@ -102,7 +93,7 @@ final class NetworkProbes {
                 last = Lines.line(in);
             }
             if (!last.startsWith(ready)) {
-                throw new WrongAnswerException("it says " + last);
+                throw new WrongAnswerException("unexpected greeting: " + last);
             }
             socket.getOutputStream().write(Lines.ascii("QUIT\r\n"));
             return greeting;

@@ -2,19 +2,14 @@ package io.aplomb.monitoring.probe;
 
 import java.util.List;
 
-/** Asks how a service is. Any thread; blocks until it knows. */
+/** Built-in monitor that checks a service. Thread-safe. Blocks until the result is known. */
 @FunctionalInterface
 public interface Probe {
 
-    /** Asks the hosts; those that look at this machine alone need none. */
+    /** Checks the hosts. Monitors of the local machine ignore the list. */
     Answer ask(List<String> hosts) throws InterruptedException;
 
-    /**
-     * What a monitor answers.
-     *
-     * @param exit 0 where all is well
-     * @param output whose first line is the summary
-     */
+    /** Result of a monitor. @param exit 0 for success @param output the output, whose first line is the summary */
     record Answer(int exit, String output) {
 
         static Answer good(String output) {
@@ -26,7 +21,7 @@ public interface Probe {
         }
     }
 
-    /** A monitor was given words that it does not understand. */
+    /** Thrown if a monitor's arguments are invalid. */
     final class WordsException extends Exception {
         private static final long serialVersionUID = 1;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** All monitors that are built in, by name. */
+/** Registry of the built-in monitors. */
 public final class Probes {
 
     private static final Map<String, Maker> ALL =
@@ -43,16 +43,12 @@ public final class Probes {
         Probe of(List<String> words) throws WordsException;
     }
 
-    /** Their names, in alphabetical order. */
+    /** Returns their names in alphabetical order. */
     public static Set<String> names() {
         return ALL.keySet();
     }
 
-    /**
-     * A monitor with its words; empty where there is none of that name.
-     *
-     * @throws WordsException where it does not understand them
-     */
+    /** Creates the named monitor, or returns empty if there is none. @throws WordsException if the arguments are invalid */
     public static Optional<Probe> of(String name, List<String> words) throws WordsException {
         Maker maker = ALL.get(name);
         return maker == null ? Optional.empty() : Optional.of(maker.of(words));

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Pages of HTTP, and certificates. */
+/** Monitors for HTTP pages and TLS certificates. */
 final class WebProbes {
 
     private static final int HTTP = 80;
@@ -35,19 +35,14 @@ final class WebProbes {
     private static final int LARGEST_PAGE = 16 * 1024 * 1024;
     private static final Pattern STATUS = Pattern.compile("HTTP/[\\d.]+ (\\d{3})");
 
-    /** What Mon takes for well. */
+    /** Status codes that Mon accepts. */
     private static final String GOOD_STATUS = "200|30[12]|401";
 
     private static final int SOON_DAYS = 14;
 
     private WebProbes() {}
 
-    /**
-     * What is asked for.
-     *
-     * @param status that is expected
-     * @param content that is expected in head or body; null for any
-     */
+    /** Settings of an HTTP check. @param status the expected status code @param content pattern expected in the head or body, or null */
     private record Pages(
             int port,
             int timeoutMs,
@@ -58,10 +53,7 @@ final class WebProbes {
             @Nullable Pattern content,
             boolean tls) {}
 
-    /**
-     * {@code http.monitor [-p port] [-t seconds] [-u path]... [-a agent] [-m pattern] [-o]}, and
-     * beyond Mon's several {@code -u}, {@code -H host} and {@code -s status}.
-     */
+    /** Creates {@code http.monitor [-p port] [-t seconds] [-u path]... [-a agent] [-m pattern] [-o]}. Repeated {@code -u}, {@code -H host} and {@code -s status} are extensions. */
     static Probe http(List<String> words, boolean tls) throws WordsException {
         Words read = Words.of(words, Set.of("p", "t", "u", "a", "m", "s", "H"), Set.of("o"));
         Pages pages =
@@ -82,7 +74,7 @@ final class WebProbes {
             return Pattern.compile(text, Pattern.DOTALL);
         } catch (PatternSyntaxException wrong) {
             throw new WordsException(
-                    "'%s' is no pattern: %s".formatted(text, wrong.getDescription()));
+                    "'%s' is not a valid pattern: %s".formatted(text, wrong.getDescription()));
         }
     }
 
@@ -93,11 +85,11 @@ final class WebProbes {
             Matcher status = STATUS.matcher(answer);
             if (!status.lookingAt() || !pages.status().matcher(status.group(1)).matches()) {
                 String first = answer.lines().findFirst().orElse("nothing");
-                throw new WrongAnswerException("%s: it answers %s".formatted(path, first));
+                throw new WrongAnswerException("%s: unexpected response %s".formatted(path, first));
             }
             if (pages.content() != null && !pages.content().matcher(answer).find()) {
                 throw new WrongAnswerException(
-                        "%s: '%s' is not in it".formatted(path, pages.content()));
+                        "%s: '%s' not found in the response".formatted(path, pages.content()));
             }
             said.append(said.isEmpty() ? "" : ", ").append(path).append(' ');
             said.append(status.group(1));
@@ -118,7 +110,7 @@ final class WebProbes {
         }
     }
 
-    /** Whose certificate it is and until when is the question of another monitor. */
+    /** Performs a handshake without verifying the certificate, which is the job of sslcert.monitor. */
     private static SSLSocket tls(Socket plain, String name, int port) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -136,7 +128,7 @@ final class WebProbes {
         }
     }
 
-    /** {@code sslcert.monitor [-p port] [-s 0|1] [-4]}, and {@code -d days} before the end. */
+    /** Creates {@code sslcert.monitor [-p port] [-s 0|1] [-4]}. {@code -d days} sets how long before expiry it fails. */
     static Probe certificate(List<String> words) throws WordsException {
         Words read = Words.of(words, Set.of("p", "s", "d", "t"), Set.of("4"));
         int port = read.port("p", HTTPS);
@@ -154,22 +146,22 @@ final class WebProbes {
             Instant end = own.getNotAfter().toInstant();
             Instant now = Instant.now();
             if (begin.isAfter(now)) {
-                throw new WrongAnswerException("its certificate begins at " + begin);
+                throw new WrongAnswerException("certificate is not valid until " + begin);
             }
             if (end.isBefore(now.plus(soon))) {
                 String verb = end.isBefore(now) ? "expired" : "expires";
-                throw new WrongAnswerException("its certificate %s at %s".formatted(verb, end));
+                throw new WrongAnswerException("certificate %s at %s".formatted(verb, end));
             }
             if (!isFor(own, host)) {
-                throw new WrongAnswerException("its certificate is for others");
+                throw new WrongAnswerException("certificate does not match the host name");
             }
             return "expires at " + end;
         } catch (GeneralSecurityException unreadable) {
-            throw new IOException("a certificate that cannot be read", unreadable);
+            throw new IOException("cannot parse the certificate", unreadable);
         }
     }
 
-    /** RFC 6125, section 6.4.3: an asterisk stands for one label. */
+    /** Returns whether the certificate matches the host. A wildcard matches one label (RFC 6125, section 6.4.3). */
     private static boolean isFor(X509Certificate certificate, String host)
             throws GeneralSecurityException {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();

@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The words behind a monitor: {@code -p 80}, {@code -p80}, {@code --port=80}, {@code -port 80}, and
- * those that are no options.
- */
+/** Parser for a monitor's arguments: options in the forms {@code -p 80}, {@code -p80}, {@code --port=80} and {@code -port 80}, and positional arguments. */
 final class Words {
 
     private static final int LARGEST_PORT = 65_535;
@@ -21,12 +18,7 @@ final class Words {
 
     private Words() {}
 
-    /**
-     * Reads them.
-     *
-     * @param valued options with a value
-     * @param flags options without
-     */
+    /** Parses the arguments. @param valued options that take a value @param flags options that take none */
     static Words of(List<String> words, Set<String> valued, Set<String> flags)
             throws WordsException {
         Words read = new Words();
@@ -51,7 +43,7 @@ final class Words {
                 throw new WordsException(word + " needs a value");
             } else {
                 throw new WordsException(
-                        "it does not know %s; its options are %s"
+                        "unknown option %s; valid options are %s"
                                 .formatted(word, known(valued, flags)));
             }
         }
@@ -73,7 +65,7 @@ final class Words {
         options.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
     }
 
-    /** Those that are no options. */
+    /** Returns the positional arguments. */
     List<String> others() {
         return others;
     }
@@ -96,7 +88,7 @@ final class Words {
             return absent;
         }
         if (!text.matches("\\d{1,9}")) {
-            throw new WordsException("-%s: '%s' is no number".formatted(name, text));
+            throw new WordsException("-%s: '%s' is not a number".formatted(name, text));
         }
         return Integer.parseInt(text);
     }
@@ -104,12 +96,12 @@ final class Words {
     int port(String name, int absent) throws WordsException {
         int port = number(name, absent);
         if (port < 1 || port > LARGEST_PORT) {
-            throw new WordsException("%d is no port".formatted(port));
+            throw new WordsException("%d is not a valid port".formatted(port));
         }
         return port;
     }
 
-    /** Seconds as milliseconds. */
+    /** Returns an option given in seconds, converted to milliseconds. */
     int timeoutMs(String name, int absentS) throws WordsException {
         return Math.clamp(number(name, absentS), 1, 86_400) * 1000;
     }

@@ -1,7 +1,4 @@
-/**
- * Monitors that need nothing installed. Each has the name, the options and the form of answer of
- * the script that comes with Mon, so that a mon.cf says the same with and without it.
- */
+/** Built-in monitors. Each has the name, options and output format of the corresponding Mon script, so a mon.cf behaves the same with or without that script. */
 @NullMarked
 package io.aplomb.monitoring.probe;
 

@@ -16,10 +16,10 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb availability [--since 30d] [--classes] [--json] [--state DIR]}. */
+/** The command {@code aplomb availability [--since 30d] [--classes] [--json] [--state DIR]}. */
 public final class AvailabilityCommand {
 
-    /** The word that leads here. */
+    /** Name of the subcommand. */
     public static final String NAME = "availability";
 
     private static final String SINCE = "--since";
@@ -30,10 +30,10 @@ public final class AvailabilityCommand {
     private static final int OK = 0;
     private static final int FAILED = 1;
 
-    /** Asks all machines of the platform for their ledgers. */
+    /** Source of the ledgers of all machines in the platform. */
     @FunctionalInterface
     public interface Platform {
-        /** The ledgers, as {@link MonitorFiles#ledger} has them. */
+        /** Returns the ledgers in the form of {@link MonitorFiles#ledger}. */
         List<String> ledgers() throws IOException;
     }
 
@@ -42,9 +42,7 @@ public final class AvailabilityCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param environment says which language is spoken
-     */
+    /** Creates the command. @param environment determines the output language */
     public AvailabilityCommand(
             Map<String, String> environment, Platform platform, PrintStream out, PrintStream err) {
         this.environment = environment;
@@ -53,23 +51,23 @@ public final class AvailabilityCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line specification. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
-                .description("Tells how available the services were that aplomb mon looks after.");
+                .description("Reports the availability of the services that aplomb mon monitors.");
         command.addOption(Options.text(SINCE, "TIME", "How far back: 12h, 30d (default), 365d."));
         command.addOption(
-                Options.flag(CLASSES, "The classes of availability, and what each may be away."));
-        command.addOption(Options.flag(JSON, "For programs."));
+                Options.flag(CLASSES, "List the availability classes and the downtime that each allows."));
+        command.addOption(Options.flag(JSON, "Print JSON."));
         command.addOption(
                 Options.text(
-                        STATE, "DIR", "What the aplomb mon with that --state has measured alone."));
+                        STATE, "DIR", "Use only the measurements of the aplomb mon with this state directory."));
         command.addOption(SpokenLanguage.option());
         return command;
     }
 
-    /** Tells; the exit code is 1 where words are wrong or nobody answers. */
+    /** Prints the report. Returns 1 if the arguments are invalid or the ledgers cannot be obtained. */
     public int run(ParseResult command) {
         Optional<String> language = SpokenLanguage.asked(command);
         Optional<String> wrong = language.flatMap(SpokenLanguage::problem);
@@ -86,7 +84,7 @@ public final class AvailabilityCommand {
         String since = command.matchedOptionValue(SINCE, MONTH);
         OptionalLong sinceMs = TimeValue.ms(since);
         if (sinceMs.isEmpty()) {
-            return failed("'%s' is no time: write 12h or 30d".formatted(since));
+            return failed("'%s' is not a valid time: write 12h or 30d".formatted(since));
         }
         try {
             String state = command.matchedOptionValue(STATE, "");

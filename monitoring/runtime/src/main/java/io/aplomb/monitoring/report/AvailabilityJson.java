@@ -9,7 +9,7 @@ import io.aplomb.monitoring.availability.Figures;
 import java.util.List;
 import java.util.Locale;
 
-/** Availability as JSON; what was not measured is not in it. */
+/** JSON formatter for availability reports. Values that were not measured are omitted. */
 final class AvailabilityJson {
 
     private AvailabilityJson() {}

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** Availability for terminals, in English or French. */
+/** Text formatter for availability reports, in English or French. */
 final class AvailabilityText {
 
     private static final DateTimeFormatter TIME =
@@ -90,7 +90,7 @@ final class AvailabilityText {
                 duration(figures.unknownMs()));
     }
 
-    /** The classes, and what each may be away. */
+    /** Returns the table of availability classes and their allowed downtime. */
     String classes() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(
@@ -110,7 +110,7 @@ final class AvailabilityText {
         return table(rows);
     }
 
-    /** Never rounded up: what has failed is never 100 %. */
+    /** Formats a percentage, rounding down so that a service with an outage never shows 100 %. */
     private String percent(double share) {
         String digits =
                 BigDecimal.valueOf(share)
@@ -125,7 +125,7 @@ final class AvailabilityText {
         return ms.isPresent() ? duration(ms.getAsLong()) : "-";
     }
 
-    /** In its two largest units: 3 d 4 h, 52 min 33 s, 0.5 s. */
+    /** Formats a duration in its two largest units, such as 3 d 4 h, 52 min 33 s or 0.5 s. */
     String duration(long ms) {
         if (ms < 0) {
             return "-" + duration(-ms);

@@ -5,16 +5,12 @@ import io.aplomb.monitoring.availability.Ledger;
 import java.time.Duration;
 import java.util.List;
 
-/** From the ledgers of machines to what people want to know. Pure. */
+/** Builder of availability reports from the ledgers of several machines. */
 public final class Measurements {
 
     private Measurements() {}
 
-    /**
-     * Of a time that ends now, as JSON.
-     *
-     * @param ledgers texts of {@link io.aplomb.monitoring.node.MonitorFiles#ledger}
-     */
+    /** Returns the JSON report for a period that ends at {@code nowMs}. @param ledgers texts returned by {@link io.aplomb.monitoring.node.MonitorFiles#ledger} */
     public static String json(List<String> ledgers, Duration since, long nowMs) {
         return AvailabilityJson.of(report(ledgers, since, nowMs));
     }

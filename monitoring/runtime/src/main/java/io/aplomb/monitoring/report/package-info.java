@@ -1,4 +1,4 @@
-/** How available services were, for people and programs. */
+/** The {@code aplomb availability} command, with text and JSON reports. */
 @NullMarked
 package io.aplomb.monitoring.report;
 

@@ -18,13 +18,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/**
- * {@code aplomb probe URL|HOST:PORT}: a client that asks all the time, and notes when it is in
- * vain.
- */
+/** The command {@code aplomb probe URL|HOST:PORT}, which polls a service continuously and records its outages. */
 public final class ProbeCommand {
 
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "probe";
 
     private static final String EVERY = "--every";
@@ -32,15 +29,12 @@ public final class ProbeCommand {
     private static final String DURATION = "--for";
     private static final long EVERY_MS = 10;
 
-    /**
-     * Shorter than TCP waits before it sends a lost packet again: else that would look like a
-     * pause.
-     */
+    /** Shorter than TCP's initial retransmission timeout; otherwise a lost packet would look like a mere delay. */
     private static final long TIMEOUT_MS = 900;
 
     private static final long MAX_MS = 60_000;
 
-    /** At most so many questions at once, whatever is asked for. */
+    /** The limit on concurrent attempts, whatever the options. */
     private static final int MAX_WAITING = 1_000;
 
     private final Map<String, String> environment;
@@ -53,24 +47,25 @@ public final class ProbeCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "Asks for a page or a connection all the time, and measures how long there"
-                                + " was no good answer. 'aplomb timeline' tells it with the rest.");
+                        "Requests a page or opens a connection continuously, and measures how"
+ + " long the service is unavailable. 'aplomb timeline' includes the"
+ + " results.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
                         .arity("1")
                         .type(String.class)
                         .paramLabel("URL|HOST:PORT")
-                        .description("A status below 500 is good, or an open connection.")
+                        .description("Success is a status below 500, or an established connection.")
                         .build());
-        command.addOption(time(EVERY, "How often (default: 10ms)."));
-        command.addOption(time(TIMEOUT, "What comes later is no good answer (default: 900ms)."));
-        command.addOption(time(DURATION, "Ends after that; else with INT or TERM."));
+        command.addOption(time(EVERY, "The interval between attempts (default: 10ms)."));
+        command.addOption(time(TIMEOUT, "Slower responses count as failures (default: 900ms)."));
+        command.addOption(time(DURATION, "Stop after this time (default: on INT or TERM)."));
         command.addOption(SpokenLanguage.option());
         return command;
     }
@@ -79,7 +74,7 @@ public final class ProbeCommand {
         return Options.text(name, "TIME", description);
     }
 
-    /** Asks until it is told to end; the exit code is 1 where the words are wrong. */
+    /** Probes until the duration elapses or a signal arrives. Returns 1 for invalid arguments. */
     public int run(ParseResult command) {
         Optional<String> language = SpokenLanguage.asked(command);
         try {
@@ -121,7 +116,7 @@ public final class ProbeCommand {
         return ms;
     }
 
-    /** One run. */
+    /** One run of the probe. */
     private final class Asking {
         private final ProbeTarget target;
         private final int timeoutMs;

@@ -6,28 +6,20 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Makes outages of many attempts that run side by side. They are judged in the order in which they
- * began: one that waits in vain for a dead machine does not hide that a later one was answered. Any
- * thread.
- *
- * <p>An outage lasts from the begin of the first attempt that failed to the first good answer with
- * which a steady row of them began. A service that answers every other question has one outage, not
- * hundreds.
- */
+/** Derives outages from concurrent probe attempts. Attempts are evaluated in start order, so one that hangs on a dead machine does not obscure a later success. Thread-safe. <p>An outage lasts from the start of the first failed attempt to the first response of a stable run of successes. A service that fails every other request therefore has one outage, not hundreds. */
 final class ProbeSeries {
 
-    /** So long without a failure is steady. */
+    /** The service is stable after this long without a failure. */
     private static final long STEADY_NS = 100_000_000;
 
     private final Deque<Attempt> open = new ArrayDeque<>();
     private long outageBeganNs;
     private long failed;
 
-    /** Since when all are good again, in an outage; 0 for not yet. */
+    /** During an outage, the start of the current run of successes; 0 if there is none. */
     private long goodSinceNs;
 
-    /** One question. */
+    /** One request. */
     static final class Attempt {
         private final long beganNs;
         private long endedNs;
@@ -39,16 +31,12 @@ final class ProbeSeries {
         }
     }
 
-    /** What became of the service. */
+    /** A change in the service's availability. */
     sealed interface Change {
-        /** From then on there were no good answers. */
+        /** An outage started. */
         record Stopped(long atNs, String why) implements Change {}
 
-        /**
-         * There is one again.
-         *
-         * @param failed how many attempts were in vain
-         */
+        /** An outage ended. @param failed the number of failed attempts */
         record Back(long atNs, long outageNs, long failed) implements Change {}
     }
 
@@ -58,17 +46,12 @@ final class ProbeSeries {
         return attempt;
     }
 
-    /** How many have no result yet. */
+    /** Returns the number of attempts that have not been evaluated yet. */
     synchronized int waiting() {
         return open.size();
     }
 
-    /**
-     * An attempt has a result.
-     *
-     * @param failure why it was no good answer
-     * @return what is known by it, in order
-     */
+    /** Records the result of an attempt. @param failure the reason, if it failed @return the resulting changes, in order */
     synchronized List<Change> end(Attempt attempt, long nowNs, Optional<String> failure) {
         attempt.endedNs = nowNs;
         attempt.ended = true;

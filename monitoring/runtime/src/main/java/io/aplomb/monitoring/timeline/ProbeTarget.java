@@ -13,29 +13,19 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/**
- * What a probe asks for. A good answer is a page with a status below 500, or an open connection
- * where no page is asked for.
- *
- * @param name as it was typed
- * @param path empty for a connection alone
- */
+/** The target of a probe. Success is an HTTP status below 500 or, without a path, an established connection. @param name the target as typed @param path empty to test only the connection */
 record ProbeTarget(String name, String host, int port, boolean tls, Optional<String> path) {
 
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final int FIRST_BAD_STATUS = 500;
 
-    /** What follows of a longer page is not waited for. */
+    /** The rest of a longer response is not read. */
     private static final int MAX_PAGE_BYTES = 65_536;
 
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
 
-    /**
-     * Reads {@code http://...}, {@code https://...} or {@code HOST:PORT}.
-     *
-     * @throws IllegalArgumentException for a person, where it is none of that
-     */
+    /** Parses {@code http://...}, {@code https://...} or {@code HOST:PORT}. @throws IllegalArgumentException with a message for the user, for anything else */
     static ProbeTarget parse(String typed) {
         boolean page = typed.startsWith("http://") || typed.startsWith("https://");
         try {
@@ -54,19 +44,14 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
                         page ? Optional.of(path + query) : Optional.empty());
             }
         } catch (URISyntaxException wrong) {
-            // told below, with what would be right
+            // Reported below, with the valid forms.
         }
         throw new IllegalArgumentException(
-                "'%s' is nothing to ask for: write http://HOST/PAGE, https://... or HOST:PORT"
+                "'%s' is not a valid target: write http://HOST/PAGE, https://... or HOST:PORT"
                         .formatted(typed));
     }
 
-    /**
-     * Asks once, on a connection of its own.
-     *
-     * @param limitMs for the connection, and again for each part of the answer
-     * @return why there is no good answer; empty where there is one
-     */
+    /** Probes once, on a new connection. @param limitMs the timeout for connecting and for each read @return the reason for failure; empty on success */
     Optional<String> ask(int limitMs) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), limitMs);

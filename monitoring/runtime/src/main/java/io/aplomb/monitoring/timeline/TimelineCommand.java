@@ -24,10 +24,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb timeline [--last] [--since TIME] [--json|--html] [FILE...]}. */
+/** The command {@code aplomb timeline [--last] [--since TIME] [--json|--html] [FILE...]}. */
 public final class TimelineCommand {
 
-    /** The word that leads here. */
+    /** The command name. */
     public static final String NAME = "timeline";
 
     private static final String LAST = "--last";
@@ -43,17 +43,14 @@ public final class TimelineCommand {
     private final PrintStream out;
     private final PrintStream err;
 
-    /** Labs on this machine. Each is a world of its own: nothing outside is caused by it. */
+    /** The labs on this machine. Each is analysed separately, since it cannot cause anything outside itself. */
     @FunctionalInterface
     public interface Labs {
-        /** For each the folders that its processes write to. */
+        /** Returns the event directories of each lab. */
         List<List<Path>> places() throws IOException;
     }
 
-    /**
-     * @param cluster the lines of all nodes; empty where this machine belongs to no cluster that
-     *     runs
-     */
+    /** @param cluster supplies the event lines of all nodes; empty if this machine is not in a running cluster */
     public TimelineCommand(
             Map<String, String> environment,
             Supplier<Optional<String>> cluster,
@@ -67,29 +64,29 @@ public final class TimelineCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line syntax. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "Tells what each failover went through, over all layers, and for how long"
-                                + " clients went without.");
-        command.addOption(Options.flag(LAST, "The last incident alone."));
+                        "Shows the phases of each failover across all layers, and how long"
+ + " clients were without service.");
+        command.addOption(Options.flag(LAST, "Show only the last incident."));
         command.addOption(
                 Options.text(
                         SINCE,
                         "TIME",
-                        "What began after that: 30min, 2h, or a time as ISO 8601 has it."));
-        command.addOption(Options.flag(EVENTS, "All events, not the phases alone."));
+                        "Show incidents that started after this: 30min, 2h, or an ISO 8601 time."));
+        command.addOption(Options.flag(EVENTS, "Show all events, not only the phases."));
         command.addOption(
                 Options.text(
                         NOTE,
                         "TEXT",
-                        "Tells nothing, but notes what you are about to do: the cause of"
-                                + " what follows."));
-        command.addOption(Options.flag(JSON, "For programs."));
+                        "Record what you are about to do, as the cause of what follows, and"
+ + " print nothing."));
+        command.addOption(Options.flag(JSON, "Print JSON."));
         command.addOption(
-                Options.flag(HTML, "One page that needs nothing else, to keep or to send."));
+                Options.flag(HTML, "Print a self-contained HTML page."));
         command.addOption(SpokenLanguage.option());
         command.addPositional(
                 PositionalParamSpec.builder()
@@ -99,13 +96,12 @@ public final class TimelineCommand {
                         .auxiliaryTypes(Path.class)
                         .paramLabel("FILE|DIR")
                         .description(
-                                "Events of any machines, instead of those of this one and its"
-                                        + " cluster.")
+                                "Event files of any machines, instead of those of this machine and its cluster.")
                         .build());
         return command;
     }
 
-    /** Tells; the exit code is 1 where words are wrong or a file cannot be read. */
+    /** Prints the timelines. Returns 1 for invalid arguments or an unreadable file. */
     public int run(ParseResult command) {
         Optional<String> language = SpokenLanguage.asked(command);
         Optional<String> wrong = language.flatMap(SpokenLanguage::problem);
@@ -125,7 +121,7 @@ public final class TimelineCommand {
         String since = command.matchedOptionValue(SINCE, "");
         OptionalLong fromMs = since.isEmpty() ? OptionalLong.of(Long.MIN_VALUE) : fromMs(since);
         if (fromMs.isEmpty()) {
-            return failed("'%s' is no time: write 30min, 2h or 2026-12-31T18:00".formatted(since));
+            return failed("'%s' is not a time: write 30min, 2h or 2026-12-31T18:00".formatted(since));
         }
         try {
             List<Path> places = command.matchedPositionalValue(0, List.of());
@@ -159,7 +155,7 @@ public final class TimelineCommand {
         return told.isEmpty() ? words.say("nothing") + "\n" : String.join("\n", texts);
     }
 
-    /** The daemon writes to a folder of its own where it has another state directory. */
+    /** Merges local and cluster events, since a daemon with another state directory records its events separately. */
     private List<Timeline> known() throws IOException {
         String here = EventHistory.lines(environment);
         List<Timeline> all =
@@ -171,7 +167,7 @@ public final class TimelineCommand {
         return all;
     }
 
-    /** Milliseconds since 1970; empty where it is no time. */
+    /** Parses a time to epoch milliseconds; empty if it is invalid. */
     private static OptionalLong fromMs(String since) {
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
         Optional<OffsetDateTime> time = IsoTimes.parse(since, now);

@@ -6,7 +6,7 @@ import io.aplomb.monitoring.incident.Timeline.Step;
 import java.util.List;
 import java.util.Locale;
 
-/** Timelines as one page that needs nothing else, to be kept or sent. */
+/** Renders timelines as a self-contained HTML page. */
 final class TimelineHtml {
 
     private static final String STYLE =
@@ -98,7 +98,7 @@ final class TimelineHtml {
                 .append("</td>");
     }
 
-    /** Where in the whole a phase lies; the columns before say the same in figures. */
+    /** Renders a bar that places a phase within the incident; the preceding columns give the same values as numbers. */
     private static String bar(Step step, long wholeNs) {
         double whole = Math.max(1, wholeNs);
         return String.format(

@@ -15,16 +15,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * Timelines for programs. Milliseconds since the begin with a fraction; what is not known is left
- * out. Texts for people are there in every language, for who shows them knows who reads them.
- */
+/** Renders timelines as JSON. Times are fractional milliseconds since the start, and unknown values are omitted. Texts are included in every language, so that the client can choose. */
 final class TimelineJson {
 
     private static final double NS_PER_US = 1_000;
     private static final double US_PER_MS = 1_000;
 
-    // Its texts have no times of day.
+    // The zone is irrelevant: these texts contain no times of day.
     private static final List<TimelineWords> LANGUAGES =
             Stream.of(false, true)
                     .map(french -> new TimelineWords(french, ZoneOffset.UTC))
@@ -32,7 +29,7 @@ final class TimelineJson {
 
     private TimelineJson() {}
 
-    /** An array of incidents, with a line end. */
+    /** Returns an array of incidents, with a line terminator. */
     static String of(List<Timeline> timelines) {
         StringBuilder text = new StringBuilder();
         Json.write(text, timelines.stream().map(TimelineJson::incident).toList());
@@ -92,7 +89,7 @@ final class TimelineJson {
         return json;
     }
 
-    /** A text by language: {@code {"en": ..., "fr": ...}}. */
+    /** Returns a text in each language: {@code {"en": ..., "fr": ...}}. */
     private static Map<String, Object> inWords(Function<TimelineWords, Object> text) {
         Map<String, Object> json = new LinkedHashMap<>();
         LANGUAGES.forEach(words -> json.put(words.language(), text.apply(words)));

@@ -6,16 +6,12 @@ import io.aplomb.monitoring.incident.Timeline.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A timeline for terminals. */
+/** Renders a timeline as plain text. */
 final class TimelineText {
 
     private TimelineText() {}
 
-    /**
-     * The text, with a line end.
-     *
-     * @param events whether all events are told, not the phases alone
-     */
+    /** Returns the text, with a line terminator. @param events whether to list all events in addition to the phases */
     static String of(Timeline timeline, TimelineWords words, boolean events) {
         StringBuilder text = new StringBuilder(words.title(timeline)).append("\n\n");
         List<List<String>> rows = new ArrayList<>();
@@ -46,7 +42,7 @@ final class TimelineText {
         return text.toString();
     }
 
-    /** The first column stands to the right, the last one has no end. */
+    /** Appends a table whose first column is right-aligned and whose last column is not padded. */
     private static void table(StringBuilder text, List<List<String>> rows) {
         if (rows.isEmpty()) {
             return;

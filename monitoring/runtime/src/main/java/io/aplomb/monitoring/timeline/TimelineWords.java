@@ -26,12 +26,12 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/** Timelines in the words of one language. */
+/** The localized texts for timelines in one language. */
 final class TimelineWords {
 
     private static final long NS_PER_MS = 1_000_000;
 
-    /** What may become of requests in trouble, the worst first. */
+    /** The possible outcomes of affected requests, worst first. */
     private static final List<Figure> FATES =
             List.of(Figure.FAILED, Figure.RETRIED, Figure.REDISPATCHED, Figure.HELD);
 
@@ -63,7 +63,7 @@ final class TimelineWords {
         return locale.getLanguage();
     }
 
-    /** What the language has under a name, with values put in. */
+    /** Formats the message with the given key. */
     String say(String name, Object... values) {
         String template = Objects.requireNonNull(words.getProperty(name), name);
         return values.length == 0 ? template : String.format(locale, template, values);
@@ -73,7 +73,7 @@ final class TimelineWords {
         return say("phase." + phase);
     }
 
-    /** An event in a sentence, and what was said to it. */
+    /** Describes an event in one sentence, followed by its details. */
     String sentence(Event event) {
         long ms = Math.max(event.figure(Figure.SILENT_MS), event.figure(Figure.OUTAGE_MS));
         String sentence =
@@ -86,14 +86,14 @@ final class TimelineWords {
         String more =
                 switch (event.kind()) {
                     case REQUESTS_LOST, REQUESTS_SAVED -> fates(event.figures());
-                    // a part of the sentence
+                    // The text is already part of the sentence.
                     case OPERATION_BEGUN, OPERATION_DONE -> "";
                     default -> event.text();
                 };
         return more.isEmpty() ? sentence : sentence + " (" + more + ")";
     }
 
-    /** What became of requests: "3 lost, 12 tried again"; empty where nothing is known of any. */
+    /** Describes the request counts, as in "3 failed, 12 retried"; empty if there are none. */
     private String fates(Map<Figure, Long> figures) {
         return FATES.stream()
                 .filter(fate -> figures.getOrDefault(fate, 0L) > 0)
@@ -101,10 +101,7 @@ final class TimelineWords {
                 .collect(Collectors.joining(", "));
     }
 
-    /**
-     * What a phase was reached with. Of one that fell silent the cause is not known, but since
-     * when.
-     */
+    /** Describes the event that marks a phase. For a silent peer the cause is unknown, so its last message is described instead. */
     String sentence(Step step) {
         Event event = step.event();
         return step.phase() == Phase.CAUSE && event.figure(Figure.SILENT_MS) > 0
@@ -112,7 +109,7 @@ final class TimelineWords {
                 : sentence(event);
     }
 
-    /** What it was, when, and what it cost. */
+    /** Returns the title: the kind of incident, its time and its impact. */
     String title(Timeline of) {
         return "%s, %s: %s"
                 .formatted(
@@ -121,7 +118,7 @@ final class TimelineWords {
                         cost(of));
     }
 
-    /** The outage in few words. */
+    /** Summarizes the outage. */
     String cost(Timeline of) {
         Optional<Outage> outage = of.outage();
         if (of.goesOn()) {
@@ -138,7 +135,7 @@ final class TimelineWords {
         return outage.get().measured() ? told : say("outage.estimated", told);
     }
 
-    /** What clients, requests and machines had of it; a sentence each. */
+    /** Describes the impact on clients, requests and machines, one sentence each. */
     List<String> summary(Timeline of) {
         List<String> lines = new ArrayList<>();
         Map<List<Object>, List<Outage>> byVictim =
@@ -161,7 +158,7 @@ final class TimelineWords {
         return lines;
     }
 
-    /** The longest, and what the others come to. */
+    /** Describes the longest outage and the total of the others. */
     private String outages(List<Outage> ofOne) {
         long othersMs = ofOne.stream().skip(1).mapToLong(each -> each.ms().orElse(0)).sum();
         String longest = outage(ofOne.getFirst());
@@ -192,7 +189,7 @@ final class TimelineWords {
                 : say("absence.back", lost, duration(absence.backMs().getAsLong() * NS_PER_MS));
     }
 
-    /** When something happened, counted from the begin of an incident. */
+    /** Formats a time relative to the start of an incident. */
     String offset(long ns) {
         return (ns < 0 ? "-" : "+") + duration(Math.abs(ns));
     }
@@ -201,7 +198,7 @@ final class TimelineWords {
         return CLOCK.format(Instant.ofEpochMilli(wallMs).atZone(zone));
     }
 
-    /** As exact as matters: 0.4 ms, 312 ms, 12.3 s, 5 min 12 s. */
+    /** Formats a duration with suitable precision: 0.4 ms, 312 ms, 12.3 s, 5 min 12 s. */
     String duration(long ns) {
         double ms = (double) ns / NS_PER_MS;
         if (ns == 0) {

@@ -9,19 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The timeline for other parts of the program: what a demo shows at its end. */
+/** Timeline output for other commands, such as the demo and the console. */
 public final class Timelines {
 
     private Timelines() {}
 
-    /**
-     * The incident that clients were without good answers for the longest in, in words; where
-     * nothing is known of any, that.
-     *
-     * @param places folders and files to which processes have written their events
-     * @param sinceMs those that began before do not count; in milliseconds since 1970
-     * @throws IOException where one of them cannot be read
-     */
+    /** Returns the text of the incident with the longest outage, or a notice that there is none. @param places the event files and directories @param sinceMs the earliest start to include, in epoch milliseconds @throws IOException if a file cannot be read */
     public static String gravest(List<Path> places, long sinceMs, boolean french)
             throws IOException {
         List<Timeline> all = Timeline.of(EventHistory.read(places));
@@ -33,12 +26,7 @@ public final class Timelines {
                 .orElseGet(() -> words.say("nothing") + "\n");
     }
 
-    /**
-     * Incidents as {@code aplomb timeline --json} tells them, the newest first.
-     *
-     * @param lines events that processes have written, one a line
-     * @param sinceMs those that began before are left out; in milliseconds since 1970
-     */
+    /** Returns incidents in the format of {@code aplomb timeline --json}, newest first. @param lines recorded events, one per line @param sinceMs the earliest start to include, in epoch milliseconds */
     public static String json(String lines, long sinceMs) {
         return TimelineJson.of(
                 Timeline.of(EventHistory.parse(lines)).reversed().stream()

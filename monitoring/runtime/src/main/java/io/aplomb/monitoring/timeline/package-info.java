@@ -1,6 +1,4 @@
-/**
- * What happened to the service: processes write events down, and a command tells what they cost.
- */
+/** Recording of events, and the commands that measure and show their impact on the service. */
 @NullMarked
 package io.aplomb.monitoring.timeline;
 

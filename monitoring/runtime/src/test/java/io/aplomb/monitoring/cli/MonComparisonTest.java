@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same mon.cf under Mon itself and under this program. */
+/** Differential test that runs the same mon.cf under Mon and under Aplomb. */
 final class MonComparisonTest {
 
     private static final String WATCHES =
@@ -62,7 +62,7 @@ final class MonComparisonTest {
 
     private static final List<String> SERVICES = List.of("http", "sql", "net", "behind");
 
-    /** Two failures and a recovery of http are five, sql has two, net one. */
+    /** Expected alerts: five for two failures and a recovery of http, two for sql and one for net. */
     private static final int ALERTS = 8;
 
     private static final long PATIENCE_NS = Duration.ofSeconds(60).toNanos();
@@ -119,14 +119,14 @@ final class MonComparisonTest {
                 .containsOnlyKeys("http", "net", "sql");
         assertThat(ours.alerts()).isEqualTo(theirs.alerts());
         for (String service : SERVICES) {
-            // what is known of a dependency at its first call is a matter of chance
+            // The state of a dependency at the first check depends on timing.
             int from = service.equals("behind") ? 2 : 0;
             assertThat(ours.monitor(service).subList(from, 3))
                     .isEqualTo(theirs.monitor(service).subList(from, 3));
         }
     }
 
-    /** Each monitor was called three times, and the alerts of that have noted themselves. */
+    /** Returns whether each monitor has run three times and the resulting alerts have been recorded. */
     private static boolean isThrough(MonSite site) throws IOException {
         for (String service : SERVICES) {
             if (site.monitor(service).size() < 3) {

@@ -72,10 +72,10 @@ final class MonRunTest {
         assertThat(run("-c", file + "x")).isEqualTo(1);
         assertThat(said).contains("NoSuchFileException").contains(file + "x");
         assertThat(run("--colour", "red")).isEqualTo(1);
-        assertThat(said).startsWith("aplomb mon: there is no option --colour; there are -a");
+        assertThat(said).startsWith("aplomb mon: there is no option --colour; valid options: -a");
     }
 
-    /** What the console shows and does. */
+    /** Exercises the status and actions that the console uses. */
     @Test
     void person_acknowledgesAndSwitchesOff_atTheDesk() throws Exception {
         MonSite site =
@@ -106,7 +106,7 @@ final class MonRunTest {
             assertThat(act(desks, "http", MonitorVerb.ENABLE)).isPresent();
             assertThat(await(desks, mon, "up").acknowledged()).isEmpty();
             assertThat(moncmd(site, "disable service web ftp")).isEqualTo(1);
-            assertThat(said).startsWith("there is no service web:ftp");
+            assertThat(said).startsWith("unknown service web:ftp");
             assertThat(moncmd(site, "list opstatus")).isZero();
             assertThat(said).startsWith("up").contains("web:http  fine ");
             assertThat(moncmd(site, "list alerthist")).isZero();
@@ -141,7 +141,7 @@ final class MonRunTest {
                     return part.monitors().getFirst();
                 }
             }
-            Thread.onSpinWait(); // each question goes to the process and back
+            Thread.onSpinWait(); // Each poll is a round trip to the process.
         }
         throw new AssertionError("it did not become " + state);
     }

@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Folders as Mon has them, with a monitor that fails on those calls that it is told, and an alert;
- * both note how they are called.
- */
+/** Test directory with Mon's layout, a monitor that fails on specified invocations, and an alert. Both scripts record how they are called. */
 record MonSite(Path folder) {
 
     private static final String MONITOR =
@@ -37,7 +34,7 @@ record MonSite(Path folder) {
             printf '%s\\n==\\n' "$called" >>"$MON_STATEDIR/alerts"
             """;
 
-    /** Makes one with a mon.cf of those watches. */
+    /** Creates the directory with a mon.cf that contains these watches. */
     static MonSite make(Path folder, String watches) throws IOException {
         MonSite site = new MonSite(folder);
         for (String name : List.of("mon.d", "alert.d", "state", "log", "kept")) {
@@ -74,7 +71,7 @@ record MonSite(Path folder) {
         return folder.resolve("mon.cf");
     }
 
-    /** Where the scripts note things. */
+    /** Returns the directory in which the scripts record their calls. */
     Path state() {
         return folder.resolve("state");
     }
@@ -84,17 +81,14 @@ record MonSite(Path folder) {
         return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
     }
 
-    /** How the monitor of a service was called, without the times. */
+    /** Returns the recorded calls of a service's monitor, with timestamps masked. */
     List<String> monitor(String service) throws IOException {
         return each(noted("monitors")).stream()
                 .filter(call -> variable(call, "MON_SERVICE").equals(service))
                 .toList();
     }
 
-    /**
-     * How alerts were called, without the times: for each service one after the other, but those of
-     * one occasion, which run at the same time, by the alphabet.
-     */
+    /** Returns the recorded alert calls per service in order, with timestamps masked. Calls for the same event run concurrently and are sorted alphabetically. */
     Map<String, List<List<String>>> alerts() throws IOException {
         Map<String, Map<String, TreeSet<String>>> all = new TreeMap<>();
         for (String call : each(noted("alerts"))) {

@@ -10,16 +10,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** {@code aplomb mon} within the test. */
+/** Instance of {@code aplomb mon} that runs inside the test process. */
 final class RunningMon implements AutoCloseable {
 
     private final ProcessSignals signals = ProcessSignals.detached();
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final CompletableFuture<Integer> end;
 
-    /**
-     * @param run the run folder, where its desk is
-     */
+    /** Starts the command. @param run the runtime directory that holds its control socket */
     RunningMon(Path run, List<String> words) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         MonRun mon =
@@ -31,13 +29,13 @@ final class RunningMon implements AutoCloseable {
         end = CompletableFuture.supplyAsync(() -> mon.run(words), task -> new Thread(task).start());
     }
 
-    /** Tells it to end, and waits for that. */
+    /** Requests shutdown and returns the exit code. */
     int stop() {
         signals.request(ProcessSignals.Request.STOP);
         return end.orTimeout(20, TimeUnit.SECONDS).join();
     }
 
-    /** Whether it has ended by itself, and what it said. */
+    /** Returns the output if the command has already exited, otherwise an empty string. */
     String complaint() {
         return end.isDone() ? printed.toString(StandardCharsets.UTF_8) : "";
     }

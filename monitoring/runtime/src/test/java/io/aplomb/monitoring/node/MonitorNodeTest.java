@@ -37,7 +37,7 @@ import org.apache.commons.codec.digest.Crypt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watched services on a machine: what is asked, told and kept. */
+/** Tests of the checks, events and stored state of a running monitoring node. */
 final class MonitorNodeTest {
 
     private static final ServiceName SHOP = new ServiceName("web", "shop");
@@ -99,7 +99,7 @@ final class MonitorNodeTest {
         return String.valueOf(events.poll(PATIENCE_MS, TimeUnit.MILLISECONDS));
     }
 
-    /** It is away, there, and away again. */
+    /** Makes the service go down, up and down again. */
     private void goAndComeBack(int port) throws InterruptedException {
         assertThat(event()).isEqualTo("SERVICE_DOWN web:shop 127.0.0.1");
         try (ScriptedServer _ = ScriptedServer.listening(port)) {
@@ -129,7 +129,7 @@ final class MonitorNodeTest {
         assertThat(figures.upMs()).isPositive();
     }
 
-    /** The files are those that a killed process leaves: no line says that it has ended. */
+    /** The files are as a killed process leaves them, without an end marker. */
     @Test
     void time_afterAKill_isUnknownAndNotUp() throws Exception {
         Path kept = Files.createDirectories(folder.resolve("kept"));

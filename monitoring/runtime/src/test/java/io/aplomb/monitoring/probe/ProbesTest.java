@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each probe against a server that does well, and one that does not. */
+/** Tests of each probe against a healthy and an unhealthy server. */
 final class ProbesTest {
 
     private static final String HOST = "127.0.0.1";
@@ -37,7 +37,7 @@ final class ProbesTest {
                 .ask(List.of(hosts));
     }
 
-    /** Of a server that does this with each connection; the line has a place for its port. */
+    /** Runs a monitor against a server with this connection handler. The command line has a placeholder for the port. */
     private static Answer ask(String line, Consumer<Wire> script) throws Exception {
         try (ScriptedServer server = ScriptedServer.running(script)) {
             return ask(line.formatted(server.port()), HOST);
@@ -48,7 +48,7 @@ final class ProbesTest {
         assertThat(answer.exit()).as(answer.output()).isZero();
     }
 
-    /** Mon's form: who fails is in the first line, by the alphabet, and why below. */
+    /** Asserts Mon's output format: the failing hosts in alphabetical order on the first line, and the reasons below. */
     private static void assertBad(Answer answer, String reason) {
         assertThat(answer.exit()).isEqualTo(1);
         assertThat(answer.output()).startsWith(HOST + "\n\n").contains(reason);
@@ -70,7 +70,7 @@ final class ProbesTest {
         assertGood(ask("http.monitor -p %d -u /cart -m shop", wire -> page(wire, "200 OK")));
         assertBad(
                 ask("http.monitor -p %d -m basket", wire -> page(wire, "200 OK")),
-                "'basket' is not in it");
+                "'basket' not found in the response");
         assertBad(ask("http.monitor -p %d", wire -> page(wire, "503 Away")), "HTTP/1.0 503 Away");
     }
 
@@ -151,7 +151,7 @@ final class ProbesTest {
             Thread _ = Thread.ofVirtual().start(() -> answerNames(server));
             String line = "dns-query.monitor -t 5 -p %d -n ".formatted(server.getLocalPort());
             assertGood(ask(line + "shop.example", HOST));
-            assertBad(ask(line + "none.example", HOST), "there is no such name (none.example)");
+            assertBad(ask(line + "none.example", HOST), "no such name (none.example)");
         }
     }
 
@@ -171,11 +171,11 @@ final class ProbesTest {
             assertGood(ask(line + " -serial_threshold 2", "127.0.0.2"));
             assertThat(ask(line, HOST, "127.0.0.2").output())
                     .startsWith("127.0.0.2\n\n127.0.0.1: shop.example\n")
-                    .contains("127.0.0.2: shop.example: it has 5, the master 7");
+                    .contains("127.0.0.2: shop.example: serial is 5, the master has 7");
         }
     }
 
-    /** A name that goes on elsewhere, SOA, two more such names, the serial number. */
+    /** Serves an SOA record: a compressed name, the type, two more compressed names and the serial number. */
     private static void answerZones(DatagramSocket server, int serial) {
         byte[] zone = {
             (byte) 0xc0, 12, 0, 6, 0, 1, 0, 0, 0, 9, 0, 24, (byte) 0xc0, 12, 1, 'a', (byte) 0xc0, 12
@@ -189,7 +189,7 @@ final class ProbesTest {
                 });
     }
 
-    /** The answer is the question with another head: one answer, or error 3. */
+    /** Echoes each query with a response header that has either one answer or error 3. */
     private static void answerNames(DatagramSocket server) {
         answer(
                 server,
@@ -237,7 +237,7 @@ final class ProbesTest {
             assertThat(out.lines().anyMatch("ACCEPT"::equals)).isTrue();
             String line = "sslcert.monitor -p %d -d ".formatted(port);
             assertGood(ask(line + "3", HOST));
-            assertBad(ask(line + "30", HOST), "its certificate expires at ");
+            assertBad(ask(line + "30", HOST), "certificate expires at ");
         } finally {
             server.destroy();
         }
@@ -266,7 +266,7 @@ final class ProbesTest {
     void words_thatAProbeDoesNotKnow_areToldBeforeItRuns() {
         assertThatThrownBy(() -> ask("tcp.monitor -x 3"))
                 .isInstanceOf(WordsException.class)
-                .hasMessage("it does not know -x; its options are -p -t");
-        assertThatThrownBy(() -> ask("tcp.monitor -p 70000")).hasMessage("70000 is no port");
+                .hasMessage("unknown option -x; valid options are -p -t");
+        assertThatThrownBy(() -> ask("tcp.monitor -p 70000")).hasMessage("70000 is not a valid port");
     }
 }

@@ -15,7 +15,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A month of a shop, as docs/availability.md tells it. */
+/** Tests with the one-month example from docs/availability.md. */
 final class AvailabilityTextTest {
 
     private static final ServiceName SHOP = new ServiceName("web", "http");

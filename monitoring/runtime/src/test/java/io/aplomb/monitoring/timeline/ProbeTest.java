@@ -19,7 +19,7 @@ class ProbeTest {
 
     private final ProbeSeries series = new ProbeSeries();
 
-    /** At a millisecond, answered one later. */
+    /** Runs an attempt that starts at the given millisecond and ends one later. */
     private List<Change> ask(long ms, Optional<String> failure) {
         return series.end(series.begin(ms * MS), (ms + 1) * MS, failure);
     }
@@ -45,7 +45,7 @@ class ProbeTest {
         assertThat(ask(1_200, GOOD)).containsExactly(new Change.Back(1_011 * MS, 1_011 * MS, 51));
     }
 
-    /** A dead machine answers nothing: the first two wait when the third is answered already. */
+    /** A dead machine never responds, so the first two attempts are still pending when the third succeeds. */
     @Test
     void questions_thatWaitInVain_doNotHideALaterAnswer() {
         Attempt first = series.begin(10 * MS);

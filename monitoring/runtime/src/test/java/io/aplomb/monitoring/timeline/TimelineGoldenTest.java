@@ -20,10 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What is told of recorded and written histories: {@code NAME.jsonl} holds the events, {@code
- * NAME.en.txt} and {@code NAME.fr.txt} the timelines.
- */
+/** Golden tests for recorded and handwritten histories: {@code NAME.jsonl} holds the events, and {@code NAME.en.txt} and {@code NAME.fr.txt} the expected timelines. */
 class TimelineGoldenTest {
 
     private static final TimelineWords ENGLISH = new TimelineWords(false, ZoneOffset.UTC);
@@ -59,7 +56,7 @@ class TimelineGoldenTest {
         assertThat(
                         Timelines.gravest(
                                 List.of(file("unfelt.jsonl"), file("balancers.jsonl")), 0, false))
-                .contains("348 ms without good answers");
+                .contains("348 ms of downtime");
     }
 
     @Test

@@ -12,18 +12,11 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-/**
- * Sees from outside, in the kernels of the machines, who has an address, and whether two ever had
- * it at once. It looks at one machine after the other, so that all it sees is in one order; one
- * that had the address both before and after another was seen with it had it at the same time. That
- * no pause of this process can make up, however busy the computer is.
- *
- * <p>What it saw may be asked by any thread.
- */
+/** External observer that polls the machines' kernels for an address and detects whether two ever held it at once. It polls one machine at a time, so its observations are totally ordered. A machine that held the address both before and after another was seen with it must have held it at the same time. A pause of this process therefore cannot cause a false report. <p>Thread-safe. */
 public final class AddressWitness implements AutoCloseable {
     private static final int PERIOD_MS = 10;
 
-    /** Since when a machine has been seen with the address without a break, and until when. */
+    /** First and last poll of an uninterrupted period in which a machine held the address. */
     private record Tenure(long first, long last) {}
 
     private final String address;
@@ -43,7 +36,7 @@ public final class AddressWitness implements AutoCloseable {
         this.machines = List.copyOf(machines);
     }
 
-    /** Watches from now on. */
+    /** Starts watching. */
     public static AddressWitness watch(ClusterLab lab, String address) {
         AddressWitness witness = new AddressWitness(address, lab.machines());
         var _ = witness.looking.scheduleWithFixedDelay(witness::look, 0, PERIOD_MS, MILLISECONDS);
@@ -89,17 +82,17 @@ public final class AddressWitness implements AutoCloseable {
         var _ = tenures.put(machine, new Tenure(first, glance));
     }
 
-    /** The machines that were found with the address at the same time, once for each look. */
+    /** Returns the pairs of machines found holding the address at the same time, once per poll. */
     public synchronized List<String> violations() {
         return List.copyOf(violations);
     }
 
-    /** The longest time in which no machine had the address, from the first on that had it. */
+    /** Returns the longest time without a holder since the address was first seen. */
     public synchronized Duration longestGap() {
         return Duration.ofNanos(longestGapNs);
     }
 
-    /** Forgets the gaps until now. */
+    /** Resets the longest gap. */
     public synchronized void forgetGaps() {
         seenNs = System.nanoTime();
         longestGapNs = 0;

@@ -13,12 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A daemon's socket, asked in this process in the way the program asks it: no process is started
- * for a command, so that hundreds take seconds. Any thread may ask.
- */
+/** In-process client for a daemon's admin socket, using the same protocol as the program. It starts no process per command, so hundreds take only seconds. Thread-safe. */
 public final class AdminSocket {
-    /** What came of a command. */
+    /** Result of a command. */
     public record Said(int exitCode, String output, String errors) {
         boolean succeeded() {
             return exitCode == 0;
@@ -31,23 +28,17 @@ public final class AdminSocket {
         this.path = path;
     }
 
-    /** That of a machine's daemon, whether it runs or not. */
+    /** Returns the socket of a machine's daemon, whether or not it is running. */
     public static AdminSocket of(LabMachine machine) {
         return new AdminSocket(machine.folder().resolve("state/admin.sock"));
     }
 
-    /** Has a command carried out whose words name no file. */
+    /** Runs a command that reads no file. */
     public Said ask(String... words) throws IOException {
         return askWithInput("", words);
     }
 
-    /**
-     * Has a command carried out.
-     *
-     * @param input what it finds where it reads a file, whatever its name
-     * @throws AdminClient.NobodyThereException where no daemon runs
-     * @throws IOException where it ended before it had answered
-     */
+    /** Runs a command. @param input the content returned for any file that the command reads @throws AdminClient.NobodyThereException if no daemon is running @throws IOException if the daemon exits before responding */
     Said askWithInput(String input, String... words) throws IOException {
         Person person = new Person(List.of(words), input);
         int code = AdminClient.carryOut(path, person);
@@ -63,7 +54,7 @@ public final class AdminSocket {
         }
     }
 
-    /** Without a terminal, and with one file. */
+    /** Caller without a terminal and with a single input file. */
     private static final class Person implements Caller {
         private final AdminRequest request;
         private final String input;
@@ -97,7 +88,7 @@ public final class AdminSocket {
 
         @Override
         public void writeFile(String path, byte[] content) throws IOException {
-            throw new IOException("there is no place for " + path);
+            throw new IOException("cannot write file " + path);
         }
 
         @Override

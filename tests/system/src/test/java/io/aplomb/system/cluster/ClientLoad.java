@@ -11,9 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Clients of an address, each sending line after line on a connection that it keeps while it can.
- */
+/** Load generator whose clients send lines to an echo service at one address, reconnecting as needed. */
 public final class ClientLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
     private static final int SERVICE_PORT = 7;
@@ -34,7 +32,7 @@ public final class ClientLoad implements AutoCloseable {
         this.address = address;
     }
 
-    /** Begins. */
+    /** Starts the clients. */
     public static ClientLoad start(ClusterLab lab, String address) {
         ClientLoad load = new ClientLoad(lab, address);
         for (int client = 1; client <= CLIENTS; client++) {
@@ -51,7 +49,7 @@ public final class ClientLoad implements AutoCloseable {
                 socket.setSoTimeout(ANSWER_LIMIT_MS);
                 talk(socket);
             } catch (IOException gone) {
-                // The address is on its way to another machine: connect again.
+                // The address is moving to another machine; reconnect.
                 pause();
             }
         }
@@ -82,17 +80,17 @@ public final class ClientLoad implements AutoCloseable {
         seenNs = nowNs;
     }
 
-    /** How many lines came back to all clients together. */
+    /** Returns the total number of lines echoed to all clients. */
     public synchronized long answers() {
         return answers;
     }
 
-    /** The longest time in which no client got an answer. */
+    /** Returns the longest time in which no client got a response. */
     public synchronized Duration longestGap() {
         return Duration.ofNanos(longestGapNs);
     }
 
-    /** Forgets the gaps until now. */
+    /** Resets the longest gap. */
     public synchronized void forgetGaps() {
         seenNs = System.nanoTime();
         longestGapNs = 0;

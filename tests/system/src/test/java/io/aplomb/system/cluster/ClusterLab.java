@@ -35,11 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/**
- * Machines on which this program runs as a cluster, a client beside them, and what may happen to
- * them: deaths, freezes, cuts. The n-th machine has the host number 10 + n on each network, the
- * client 200 on the first one, where it is also the power switch that {@code fence_lab} asks.
- */
+/** Lab of cluster machines and one client, with fault injection: crashes, freezes and network partitions. The n-th machine has host number 10 + n on each network. The client has 200 on the first network, and also hosts the power switch that {@code fence_lab} uses. */
 public final class ClusterLab implements AutoCloseable {
     private static final String CLIENT = "client";
     private static final int CLIENT_NUMBER = 200;
@@ -63,13 +59,7 @@ public final class ClusterLab implements AutoCloseable {
         this.power = PowerSwitch.serve(outlet.bind(new InetSocketAddress(POWER_PORT)), this);
     }
 
-    /**
-     * Boots the machines; nothing of this program runs yet.
-     *
-     * @param aplomb the launcher
-     * @param names of the machines, by which they also find each other
-     * @param networks the first three bytes of each, as {@code 192.168.1.}
-     */
+    /** Boots the machines without starting Aplomb. @param aplomb the launcher @param names the machines' host names, which they can all resolve @param networks the first three bytes of each network, such as {@code 192.168.1.} */
     public static ClusterLab boot(
             Path folder, Path aplomb, List<String> names, List<String> networks) throws Exception {
         RequiredRights.root();
@@ -100,7 +90,7 @@ public final class ClusterLab implements AutoCloseable {
     }
 
     private static MachinePlan plan(String name, Map<String, IpAddress> addresses, Path disk) {
-        // As whoever installs machines leaves it, so that they know each other.
+        // The shared token that provisioning would install, so that the machines trust each other.
         PlacedFile token = new PlacedFile("/etc/aplomb/token", new FileSource.Text("lab\n"));
         return new MachinePlan(
                 name,
@@ -109,13 +99,13 @@ public final class ClusterLab implements AutoCloseable {
                 List.of(token),
                 List.of(),
                 List.of(
-                        // What Aplomb keeps in /run where it has a machine to itself.
+                        // On a dedicated machine, Aplomb keeps this in /run, which a boot clears.
                         new ServicePlan(
                                 "run",
                                 "rm -rf " + disk.resolve("state/run"),
                                 true,
                                 Optional.empty()),
-                        // What clients talk to, on all addresses: each line comes back.
+                        // Echo service for the clients, on all addresses.
                         new ServicePlan(
                                 "echo",
                                 "exec socat TCP4-LISTEN:7,fork,reuseaddr EXEC:cat",
@@ -132,35 +122,35 @@ public final class ClusterLab implements AutoCloseable {
         return lab.machine(name);
     }
 
-    /** What the power switch was told to do: {@code off n2}. */
+    /** Returns the commands that the power switch received, such as {@code off n2}. */
     public List<String> powerOrders() {
         return power.orders();
     }
 
-    /** Where a test keeps what all machines are to see. */
+    /** Returns the directory that all machines share. */
     public Path shared() {
         return folder;
     }
 
-    /** A connection of the client, not yet made. */
+    /** Opens an unconnected socket on the client machine. */
     SocketChannel clientChannel() throws IOException {
         return lab.machine(CLIENT).call(SocketChannel::open);
     }
 
-    /** Has the client take what is posted to this port of it. */
+    /** Starts receiving webhooks on a port of the client machine. */
     public HookReceiver takeHooks(int port) throws IOException {
         ServerSocketChannel listener = lab.machine(CLIENT).call(ServerSocketChannel::open);
         return new HookReceiver(listener.bind(new InetSocketAddress(port)));
     }
 
-    /** Runs this program on a machine to its end. */
+    /** Runs Aplomb on a machine and waits for it to exit. */
     public Outcome ask(LabMachine machine, String... words) throws IOException {
         List<String> command = new ArrayList<>(List.of(aplomb.toString()));
         command.addAll(List.of(words));
         return machine.run(command);
     }
 
-    /** Runs this program on a machine, which must succeed; what it printed. */
+    /** Runs Aplomb on a machine, requires it to succeed, and returns its output. */
     public String tell(LabMachine machine, String... words) throws IOException {
         Outcome outcome = ask(machine, words);
         assertThat(outcome.exitCode())
@@ -176,48 +166,48 @@ public final class ClusterLab implements AutoCloseable {
         return daemon;
     }
 
-    /** The daemon of a machine that was started last. */
+    /** Returns a machine's most recently started daemon. */
     public LabProcess daemon(LabMachine machine) {
         return Objects.requireNonNull(daemons.get(machine.name()), machine.name());
     }
 
-    /** Boots a machine whose power was off, and starts its daemon. */
+    /** Boots a powered-off machine and starts its daemon. */
     public void bootAgain(LabMachine machine) throws IOException {
         machine.boot();
         startDaemon(machine);
     }
 
-    /** Its addresses, as {@code cluster setup} takes them. */
+    /** Returns a machine's addresses as arguments for {@code cluster setup}. */
     static List<String> addressWords(LabMachine machine) {
         return machine.networks().stream().map(each -> "addr=" + machine.address(each)).toList();
     }
 
-    /** Pulls all cables of a machine. */
+    /** Disconnects a machine from all networks. */
     public void isolate(LabMachine machine) throws IOException {
         lab.isolate(machine);
     }
 
-    /** Pulls one cable of a machine. */
+    /** Disconnects a machine from one network. */
     public void unplug(LabMachine machine, int network) throws IOException {
         lab.unplug(machine, network);
     }
 
-    /** Loses on all networks what one machine sends to another one; the way back stays open. */
+    /** Drops the frames from one machine to another on all networks. The reverse direction is unaffected. */
     public void loseFrames(LabMachine from, LabMachine to) throws IOException {
         lab.loseFrames(from, to);
     }
 
-    /** Puts all cables in again, and loses nothing any more. */
+    /** Reconnects all machines and stops dropping frames. */
     public void heal() throws IOException {
         lab.heal();
     }
 
-    /** Waits until something is so; tells all logs when it is not. */
+    /** Waits for a condition. Shows all logs on timeout. */
     public void await(String wanted, Probe probe) throws Exception {
         Patience.await(wanted, probe, this::logs);
     }
 
-    /** The first errors and then the ends of all logs, for one who looks why something failed. */
+    /** Returns the first errors and the tails of all logs, for diagnosing a failure. */
     public String logs() {
         StringBuilder errors = new StringBuilder();
         StringBuilder all = new StringBuilder();
@@ -241,7 +231,7 @@ public final class ClusterLab implements AutoCloseable {
         return errors.append(all).toString();
     }
 
-    /** Takes all machines away, with all that runs on them. */
+    /** Removes all machines and everything running on them. */
     @Override
     public void close() throws IOException {
         power.close();

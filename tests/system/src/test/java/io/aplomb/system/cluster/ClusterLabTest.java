@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lab itself: cuts cut, and the witnesses see what they are there to see. */
+/** Tests the lab itself: that fault injection works and that the observers detect violations. */
 class ClusterLabTest {
     private static final String AGENT = "/usr/lib/ocf/resource.d/aplomb/Marker";
     private static final String ADDRESS = "192.168.1.100";
@@ -50,7 +50,7 @@ class ClusterLabTest {
         }
     }
 
-    /** Whether the service of another machine answers. */
+    /** Returns whether another machine's service responds. */
     private static boolean reaches(LabMachine from, String to) throws Exception {
         String socat = RequiredTool.path("socat").toString();
         String command = "echo yes | %s -t2 - TCP4:%s:7,connect-timeout=0.5".formatted(socat, to);
@@ -119,7 +119,8 @@ class ClusterLabTest {
             long before = load.answers();
             LabMachine n2 = lab.machine("n2");
             n2.must("ip", "address", "add", ADDRESS + "/24", "dev", "eth0");
-            // What an agent does with gratuitous ARP: the client hears who has the address now.
+            // As an agent's gratuitous ARP would, update the client's view of who holds the
+            // address.
             n2.must("sh", "-c", "echo | socat - UDP4-SENDTO:192.168.1.200:9,bind=" + ADDRESS);
             lab.await("clients are answered again", () -> load.answers() > before + 20);
             assertThat(witness.violations()).isEmpty();
@@ -162,7 +163,7 @@ class ClusterLabTest {
         }
     }
 
-    /** How far the first machine's clock is ahead of the second one's. */
+    /** Returns how far the first machine's clock is ahead of the second's. */
     private static long secondsAhead(ClusterLab lab) throws Exception {
         long first = Long.parseLong(lab.machine("n1").must("date", "+%s").strip());
         return first - Long.parseLong(lab.machine("n2").must("date", "+%s").strip());

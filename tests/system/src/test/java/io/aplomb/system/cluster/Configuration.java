@@ -7,13 +7,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What a cluster's configuration is to {@link ConfigurationClient}s: its number, which each change
- * increases by one, and the values of some properties. As a value of a history it is a line of
- * text.
- */
+/** Model of a cluster's configuration for {@link ConfigurationClient}s: its epoch, which each change increments, and the values of some properties. A history stores it as one line of text. */
 record Configuration(long epoch, List<String> values) {
-    /** Nothing but the history knows them. */
+    /** Properties used only by this test. */
     static final List<String> PROPERTIES = List.of("history-a", "history-b", "history-c");
 
     private static final Pattern EPOCH = Pattern.compile(" epoch=\"(\\d+)\"");
@@ -23,7 +19,7 @@ record Configuration(long epoch, List<String> values) {
         values = List.copyOf(values);
     }
 
-    /** That of an information base as {@code cluster cib} prints it; what is not there is empty. */
+    /** Extracts the model from a CIB as printed by {@code cluster cib}. Missing values are empty. */
     static Configuration in(String cib) {
         List<String> values = new ArrayList<>();
         for (String property : PROPERTIES) {
@@ -41,20 +37,17 @@ record Configuration(long epoch, List<String> values) {
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** An information base with another value of a property. */
+    /** Returns the CIB with a new value for one property. */
     static String edited(String cib, int property, String value) {
         return value(PROPERTIES.get(property)).matcher(cib).replaceFirst(value);
     }
 
-    /**
-     * The same, so that it is refused for the number of its configuration alone: the status may go
-     * on.
-     */
+    /** Returns the CIB with a huge num_updates, so that only its epoch can cause a rejection while the status keeps changing. */
     static String withoutStatus(String cib) {
         return UPDATES.matcher(cib).replaceFirst(" num_updates=\"999999999\"");
     }
 
-    /** From a history. */
+    /** Parses the line stored in a history. */
     private static Configuration parse(String line) {
         String[] words = line.split(" ", -1);
         return new Configuration(Long.parseLong(words[0]), List.of(words).subList(1, words.length));
@@ -65,7 +58,7 @@ record Configuration(long epoch, List<String> values) {
         return epoch + " " + String.join(" ", values);
     }
 
-    /** What becomes of it when these values are written. */
+    /** Returns the configuration that results from writing these values. */
     Configuration next(List<String> written) {
         return new Configuration(epoch + 1, written);
     }
@@ -76,7 +69,7 @@ record Configuration(long epoch, List<String> values) {
         return next(changed);
     }
 
-    /** One property was set, whatever the others were. */
+    /** Operation that sets one property unconditionally. */
     record PropertySet(int property, String value) implements Operation {
         @Override
         public Optional<String> after(String before) {
@@ -84,7 +77,7 @@ record Configuration(long epoch, List<String> values) {
         }
     }
 
-    /** All was written, whatever was there. */
+    /** Operation that replaces all values unconditionally. */
     record Written(List<String> values) implements Operation {
         Written {
             values = List.copyOf(values);

@@ -20,23 +20,20 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Somebody at one machine who reads and changes the configuration all the time, and notes in a
- * {@link History} what was said. What he writes is never written twice.
- */
+/** Client that continuously reads and changes the configuration on one machine, and records the results in a {@link History}. Every value it writes is unique. */
 public final class ConfigurationClient implements AutoCloseable {
-    /** The only register: a configuration is one whole. */
+    /** The only register, since the configuration changes as a whole. */
     private static final String REGISTER = "configuration";
 
     private static final int PAUSE_MS = 40;
 
-    /** How a word fails that was not carried out. */
+    /** Error messages of commands that certainly had no effect. */
     private static final List<String> NOT_DONE =
             List.of(
                     "cluster is not currently running on this node",
-                    "the configuration is changed by somebody else all the time");
+                    "the configuration keeps being changed concurrently");
 
-    /** How a whole base is refused that somebody else's change has made old. */
+    /** Error message for a pushed CIB that a concurrent change has made stale. */
     private static final String OLDER = "older than existing";
 
     private final LabMachine machine;
@@ -61,7 +58,7 @@ public final class ConfigurationClient implements AutoCloseable {
         this.random = new Random(number);
     }
 
-    /** Begins. */
+    /** Starts the client. */
     static ConfigurationClient start(LabMachine machine, int number, History history) {
         ConfigurationClient client = new ConfigurationClient(machine, number, history);
         Thread _ = Thread.ofPlatform().name(client.name).start(client::run);
@@ -72,22 +69,22 @@ public final class ConfigurationClient implements AutoCloseable {
         return machine;
     }
 
-    /** How often it was told the configuration. */
+    /** Returns the number of successful reads. */
     int readings() {
         return readings.get();
     }
 
-    /** How many changes of one property were accepted. */
+    /** Returns the number of accepted single-property changes. */
     int settings() {
         return settings.get();
     }
 
-    /** How many configurations were accepted without a look at what was there. */
+    /** Returns the number of accepted unconditional writes. */
     int writings() {
         return writings.get();
     }
 
-    /** How many configurations were accepted because nobody had changed it meanwhile. */
+    /** Returns the number of accepted compare-and-set writes. */
     int comparisons() {
         return comparisons.get();
     }
@@ -96,7 +93,7 @@ public final class ConfigurationClient implements AutoCloseable {
         return settings() + writings() + comparisons();
     }
 
-    /** How often the daemon said that the cluster does not answer. */
+    /** Returns the number of times the daemon reported that the cluster was unavailable. */
     int failures() {
         return failures.get();
     }
@@ -107,7 +104,7 @@ public final class ConfigurationClient implements AutoCloseable {
                 try {
                     step();
                 } catch (IOException died) {
-                    // noted where it matters
+                    // already recorded in the history where relevant
                 }
                 Patience.pause(PAUSE_MS);
             }
@@ -133,10 +130,7 @@ public final class ConfigurationClient implements AutoCloseable {
         return name + "-" + ++written;
     }
 
-    /**
-     * Reads the whole base, and notes it; empty where the node could not make sure that it is that
-     * of the cluster.
-     */
+    /** Reads the whole CIB and records it. Returns empty if the node could not confirm that it is current. */
     private Optional<String> read() throws IOException {
         long called = history.moment();
         Said said = socket.ask("pcs", "cluster", "cib");
@@ -207,7 +201,7 @@ public final class ConfigurationClient implements AutoCloseable {
         }
     }
 
-    /** Asks for a change; when the daemon dies meanwhile nobody knows whether it was made. */
+    /** Requests a change. If the daemon dies meanwhile, records the outcome as unknown. */
     private Said ask(long called, Operation perhaps, String input, String... words)
             throws IOException {
         try {
@@ -227,16 +221,12 @@ public final class ConfigurationClient implements AutoCloseable {
         }
     }
 
-    /** Ends after the answer that it waits for. */
+    /** Stops after the current request. */
     void stop() {
         stopped = true;
     }
 
-    /**
-     * Waits for its end.
-     *
-     * @throws CompletionException when it ended before, by a fault of the test
-     */
+    /** Stops the client and waits for it. @throws CompletionException if it had already failed because of a test error */
     @Override
     public void close() {
         stop();

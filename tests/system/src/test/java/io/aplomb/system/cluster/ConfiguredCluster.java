@@ -14,11 +14,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A cluster whose configuration two {@link ConfigurationClient}s at each machine read and change
- * all the time. Whatever happens to it, what they were told must be linearizable, and at the end
- * all machines must know the same configurations.
- */
+/** Cluster whose configuration two {@link ConfigurationClient}s per machine continuously read and change. Under any fault, their history must be linearizable, and in the end all machines must have the same configuration versions. */
 public final class ConfiguredCluster implements AutoCloseable {
     private static final int CLIENTS = 2;
     private static final Pattern LEADER = Pattern.compile("Current DC: (\\w+)");
@@ -38,7 +34,7 @@ public final class ConfiguredCluster implements AutoCloseable {
         }
     }
 
-    /** Sets a cluster of all machines up, as a user does. */
+    /** Sets up a cluster of all machines, as a user would. */
     public static ConfiguredCluster form(ClusterLab lab) throws Exception {
         List<String> setup = new ArrayList<>(List.of("pcs", "cluster", "setup", "configured"));
         for (LabMachine machine : lab.machines()) {
@@ -53,7 +49,7 @@ public final class ConfiguredCluster implements AutoCloseable {
         must(first, setup.toArray(String[]::new));
         must(first, "pcs", "cluster", "enable", "--all");
         must(first, "pcs", "cluster", "start", "--all");
-        // What is tried here is agreement: nobody is to be fenced for being away.
+        // This tests consensus, so absent machines must not be fenced.
         lab.await("changes are accepted", () -> set(first, "stonith-enabled=false"));
         for (String property : Configuration.PROPERTIES) {
             must(first, "pcs", "property", "set", property + "=0", "--force");
@@ -86,11 +82,11 @@ public final class ConfiguredCluster implements AutoCloseable {
         return Configuration.in(must(machine, "pcs", "cluster", "cib")).toString();
     }
 
-    /** The machine whose daemon leads, as soon as one does. */
+    /** Waits for a leader and returns its machine. */
     public LabMachine leader() throws Exception {
         List<LabMachine> found = new ArrayList<>();
         lab.await(
-                "somebody leads",
+                "a leader is elected",
                 () -> {
                     leaderNow().map(lab::machine).ifPresent(found::add);
                     return !found.isEmpty();
@@ -103,24 +99,24 @@ public final class ConfiguredCluster implements AutoCloseable {
         return line.find() ? Optional.of(line.group(1)) : Optional.empty();
     }
 
-    /** All machines but one. */
+    /** Returns all machines except one. */
     public List<LabMachine> others(LabMachine one) {
         return lab.machines().stream().filter(each -> each != one).toList();
     }
 
-    /** Waits until so many more changes were accepted at machines, all of them together. */
+    /** Waits until the given machines together have accepted this many more changes. */
     public void awaitChanges(List<LabMachine> at, int more) throws Exception {
         awaitMore("changes are accepted", ConfigurationClient::changes, at, more);
     }
 
-    /** Waits until the configuration was told once more at each machine. */
+    /** Waits for one more successful read on each machine. */
     public void awaitReadings() throws Exception {
         for (LabMachine machine : lab.machines()) {
             awaitMore("readings", ConfigurationClient::readings, List.of(machine), 1);
         }
     }
 
-    /** Waits until somebody at a machine has heard that the cluster does not answer there. */
+    /** Waits until a client on the machine finds the cluster unavailable. */
     public void awaitFailure(LabMachine at) throws Exception {
         awaitMore("the cluster does not answer", ConfigurationClient::failures, List.of(at), 1);
     }
@@ -140,7 +136,7 @@ public final class ConfiguredCluster implements AutoCloseable {
                 .sum();
     }
 
-    /** Ends all clients, and asserts that what they were told is right. */
+    /** Stops all clients and asserts that their history is linearizable. */
     public void assertLinearizable() throws Exception {
         close();
         for (LabMachine machine : lab.machines()) {
@@ -149,9 +145,9 @@ public final class ConfiguredCluster implements AutoCloseable {
             history.answered("end", "configuration", called, new History.Operation.Read(last));
         }
         System.out.printf(
-                "%d operations, of %d the outcome unknown%n", history.size(), history.unknowns());
+                "%d operations, %d with unknown outcome%n", history.size(), history.unknowns());
         assertThat(history.fault(initial)).isEmpty();
-        // Of each kind some were accepted, or this would say nothing.
+        // The check is meaningful only if operations of each kind were accepted.
         List<LabMachine> all = lab.machines();
         assertThat(sum(ConfigurationClient::readings, all)).isGreaterThan(20);
         assertThat(sum(ConfigurationClient::settings, all)).isGreaterThan(5);
@@ -166,7 +162,7 @@ public final class ConfiguredCluster implements AutoCloseable {
         return must(machine, "pcs", "config", "history", "--output-format", "json");
     }
 
-    /** Ends all clients. */
+    /** Stops all clients. */
     @Override
     public void close() {
         clients.forEach(ConfigurationClient::stop);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Takes what webhooks post to the client of a lab, one request a connection. */
+/** Receiver of the webhooks posted to the lab's client machine, one request per connection. */
 public final class HookReceiver implements AutoCloseable {
     private static final String LENGTH = "content-length:";
 
@@ -24,7 +24,7 @@ public final class HookReceiver implements AutoCloseable {
         Thread.ofPlatform().daemon().name("webhooks").start(this::run);
     }
 
-    /** All bodies so far, in the order in which they came. */
+    /** Returns all bodies so far, in order of arrival. */
     public List<String> bodies() {
         return List.copyOf(bodies);
     }
@@ -34,7 +34,7 @@ public final class HookReceiver implements AutoCloseable {
             try (Socket client = listener.accept().socket()) {
                 serve(client);
             } catch (IOException closed) {
-                // By the end of the lab, or by a machine that died while it spoke.
+                // The lab was closed, or a machine died in the middle of a request.
             }
         }
     }

@@ -13,12 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * A cluster under load, with resources that tell whether they are active: the group {@code web} of
- * an address and a marker, and two markers by themselves. Clients talk to the address and somebody
- * changes the configuration, all the time. After whatever happened, {@link #awaitWell} has to come
- * true; that nothing was ever active twice and no accepted change is lost, it asserts.
- */
+/** Cluster under load, with resources that report when they are active: the group {@code web} with an address and a marker, and two standalone markers. Clients use the address and a writer changes the configuration continuously. After any fault, {@link #awaitWell} must succeed; it asserts that no resource was ever active twice and that no accepted change was lost. */
 public final class LivingCluster implements AutoCloseable {
     /** The address of the group. */
     public static final String ADDRESS = "192.168.1.100";
@@ -41,7 +36,7 @@ public final class LivingCluster implements AutoCloseable {
         this.writes = WriteLoad.start(lab);
     }
 
-    /** Sets a cluster of all machines up, as a user does, and waits until it is well. */
+    /** Sets up a cluster of all machines, as a user would, and waits until it is healthy. */
     public static LivingCluster form(ClusterLab lab) throws Exception {
         List<String> setup = new ArrayList<>(List.of("cluster", "setup", "living"));
         for (LabMachine machine : lab.machines()) {
@@ -73,7 +68,7 @@ public final class LivingCluster implements AutoCloseable {
                         + " op monitor interval=10s --group web",
                 "resource create " + WEB + marker + " --group web",
                 "resource create one" + marker,
-                // as a database: others must not start it while it is still stopping here
+                // like a database: no other machine may start it while it is still stopping here
                 "resource create two" + marker.replace(" op ", " stop_s=3 op "));
     }
 
@@ -86,22 +81,22 @@ public final class LivingCluster implements AutoCloseable {
         return lab;
     }
 
-    /** The machine that has the address and the group. */
+    /** Returns the machine that holds the address and the group. */
     public LabMachine holder() throws Exception {
         for (LabMachine machine : lab.machines()) {
             if (machine.holds(ADDRESS)) {
                 return machine;
             }
         }
-        throw new AssertionError("nobody has " + ADDRESS + "\n" + lab.logs());
+        throw new AssertionError("no machine holds " + ADDRESS + "\n" + lab.logs());
     }
 
-    /** All machines but one. */
+    /** Returns all machines except one. */
     public List<LabMachine> others(LabMachine one) {
         return lab.machines().stream().filter(each -> each != one).toList();
     }
 
-    /** Waits until the group runs on another machine than it did, and clients are answered. */
+    /** Waits until the group runs on a different machine and clients get responses. */
     public void awaitTakeover(LabMachine from) throws Exception {
         int moment = log.length();
         lab.await(
@@ -118,11 +113,7 @@ public final class LivingCluster implements AutoCloseable {
         lab.await("clients are answered", () -> clients.answers() > answered + 10);
     }
 
-    /**
-     * Waits until all machines are online, each resource is active, clients are answered and
-     * changes are accepted; then nothing may be twice, nor ever have been, and all changes that
-     * were ever accepted must be in the configuration of each machine.
-     */
+    /** Waits until all machines are online, every resource is active, clients get responses and changes are accepted. Then asserts that no resource was ever active twice, and that every machine's configuration has all accepted changes. */
     public void awaitWell() throws Exception {
         String online =
                 lab.machines().stream()
@@ -145,7 +136,7 @@ public final class LivingCluster implements AutoCloseable {
         assertNothingLost();
     }
 
-    /** Waits until so many more changes were accepted. */
+    /** Waits until this many more changes have been accepted. */
     public void awaitChanges(int more) throws Exception {
         int written = writes.count();
         lab.await(more + " changes are accepted", () -> writes.count() >= written + more);
@@ -169,7 +160,7 @@ public final class LivingCluster implements AutoCloseable {
 
     private void assertNothingLost() throws Exception {
         for (LabMachine machine : lab.machines()) {
-            // What was accepted before the question was asked.
+            // Only changes accepted before the query count.
             var missing = writes.missingIn("");
             String configuration = lab.tell(machine, "cluster", "cib");
             missing.retainAll(writes.missingIn(configuration));
@@ -177,7 +168,7 @@ public final class LivingCluster implements AutoCloseable {
         }
     }
 
-    /** How long clients and resources waited at most since {@link #forgetGaps}. */
+    /** Describes the longest outages of clients and resources since {@link #forgetGaps}. */
     public String gaps() throws IOException {
         return "address absent %d ms, no answer %d ms, marker absent %.2f s"
                 .formatted(
@@ -186,7 +177,7 @@ public final class LivingCluster implements AutoCloseable {
                         log.longestGapS(WEB));
     }
 
-    /** Forgets what clients waited until now. */
+    /** Resets the recorded outages. */
     public void forgetGaps() {
         address.forgetGaps();
         clients.forgetGaps();

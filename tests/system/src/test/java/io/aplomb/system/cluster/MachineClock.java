@@ -7,10 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/**
- * A clock of a machine's own, by libfaketime: it shows the right time until {@link #jump}. Clocks
- * that only measure durations are left alone, as they are when an administrator sets a clock.
- */
+/** Per-machine wall clock, implemented with libfaketime. It is correct until {@link #jump}. Monotonic clocks are unaffected, as when an administrator sets the time. */
 public final class MachineClock {
     private static final String FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
 
@@ -20,12 +17,12 @@ public final class MachineClock {
         this.folder = folder;
     }
 
-    /** The one that a machine was given. */
+    /** Returns the clock installed on a machine. */
     public static MachineClock of(LabMachine machine) {
         return new MachineClock(machine.folder());
     }
 
-    /** Gives one to all programs that are started on a machine from now on. */
+    /** Installs a clock for all programs started on a machine from now on. */
     public static MachineClock give(LabMachine machine) throws IOException {
         var _ = RequiredTool.path("faketime");
         MachineClock clock = of(machine);
@@ -33,13 +30,13 @@ public final class MachineClock {
         machine.setVariable("LD_PRELOAD", FAKETIME);
         machine.setVariable("FAKETIME_TIMESTAMP_FILE", clock.file().toString());
         machine.setVariable("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-        // else waits of a Java machine take twice as long and most of a processor
+        // otherwise timed waits in a JVM take twice as long and use most of a CPU
         machine.setVariable("FAKETIME_FORCE_MONOTONIC_FIX", "0");
         machine.setVariable("FAKETIME_CACHE_DURATION", "1");
         return clock;
     }
 
-    /** Sets the clock wrong by so many seconds; programs see it within a second. */
+    /** Offsets the clock by this many seconds. Programs see the change within a second. */
     public void jump(long seconds) throws IOException {
         Path next = folder.resolve("clock.next");
         var _ = Files.writeString(next, "%+ds\n".formatted(seconds));

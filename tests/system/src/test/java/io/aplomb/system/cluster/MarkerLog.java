@@ -9,30 +9,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What the resources of {@code ocf:aplomb:Marker} wrote, in the order of their writing: whether one
- * was ever active twice, over the whole history. Two lives of a resource were so at once if one
- * wrote before and after a line of the other.
- */
+/** Reader of the log that {@code ocf:aplomb:Marker} resources append to, which shows whether a resource was ever active twice. Two activations overlapped if one wrote both before and after a line of the other. */
 public final class MarkerLog {
     private final Path file;
 
-    /** A log that all machines write to. */
+    /** Opens the log that all machines write to. */
     public MarkerLog(Path file) {
         this.file = file;
     }
 
-    /** The parameter of the agent. */
+    /** Returns the agent parameter that selects this log. */
     public String parameter() {
         return "log=" + file;
     }
 
-    /** One line: when (seconds since the host's boot), on which machine, which resource, what. */
+    /** One line: the time in seconds since the host booted, the machine, the resource, the event and the activation id. */
     private record Line(
             double secondsS, String machine, String resource, String word, String life) {
         static Optional<Line> of(String text) {
             String[] parts = text.split(" ");
-            // A machine may lose its power in the midst of a line.
+            // A machine may lose power in the middle of a line.
             if (parts.length < 4) {
                 return Optional.empty();
             }
@@ -42,7 +38,7 @@ public final class MarkerLog {
         }
     }
 
-    /** One life of a resource: the numbers of its first and last line. */
+    /** One activation of a resource, with the numbers of its first and last lines. */
     private record Life(String name, int first, int last, double firstS, double lastS) {}
 
     private List<Line> lines() throws IOException {
@@ -68,7 +64,7 @@ public final class MarkerLog {
         return List.copyOf(lives.values());
     }
 
-    /** The lives of a resource that overlap; empty when it was never active twice. */
+    /** Returns the overlapping activations of a resource; empty if it was never active twice. */
     public List<String> violations(String resource) throws IOException {
         List<String> found = new ArrayList<>();
         List<Life> lives = lives(resource);
@@ -82,7 +78,7 @@ public final class MarkerLog {
         return found;
     }
 
-    /** The longest time between two lives of a resource, in seconds. */
+    /** Returns the longest time between two activations of a resource, in seconds. */
     public double longestGapS(String resource) throws IOException {
         List<Life> lives = lives(resource);
         double longest = 0;
@@ -92,12 +88,12 @@ public final class MarkerLog {
         return longest;
     }
 
-    /** How many lines there are: a moment in the history. */
+    /** Returns the number of lines, which serves as a position in the log. */
     public int length() throws IOException {
         return lines().size();
     }
 
-    /** The machine that wrote last of a resource's being active since a moment, if any did. */
+    /** Returns the machine that last reported the resource active since a log position, if any. */
     public Optional<String> activeSince(int moment, String resource) throws IOException {
         List<Line> all = lines();
         for (Line line : all.subList(Math.min(moment, all.size()), all.size()).reversed()) {

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/**
- * What {@code fence_lab} speaks to: a line {@code ACTION MACHINE} is answered by one line. A
- * machine that is switched on boots and starts its daemon, as it would by itself.
- */
+/** Simulated power switch for {@code fence_lab}, which responds to a line {@code ACTION MACHINE} with one line. A machine that is switched on boots and starts its daemon, as a real one would. */
 final class PowerSwitch implements AutoCloseable {
     private final ServerSocketChannel listener;
     private final ClusterLab lab;
@@ -26,7 +23,7 @@ final class PowerSwitch implements AutoCloseable {
         this.lab = lab;
     }
 
-    /** Serves until closed. */
+    /** Starts serving until closed. */
     static PowerSwitch serve(ServerSocketChannel listener, ClusterLab lab) {
         PowerSwitch power = new PowerSwitch(listener, lab);
         Thread.ofPlatform().daemon().name("power-switch").start(power::run);
@@ -38,7 +35,7 @@ final class PowerSwitch implements AutoCloseable {
             try (Socket client = listener.accept().socket()) {
                 serve(client);
             } catch (IOException closed) {
-                // By the end of the lab, or by a machine that was switched off by its own order.
+                // The lab was closed, or a machine switched itself off.
             }
         }
     }
@@ -80,7 +77,7 @@ final class PowerSwitch implements AutoCloseable {
         return "ok";
     }
 
-    /** What was done: {@code off n2}. */
+    /** Returns the executed commands, such as {@code off n2}. */
     List<String> orders() {
         return List.copyOf(orders);
     }

@@ -3,7 +3,7 @@ package io.aplomb.system.cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The scripts of the lab, where they lie in the project: copies would not be executable. */
+/** Location of the lab's scripts in the source tree. They are used in place because copies would not be executable. */
 final class Resources {
     private static final String FOLDER = "tests/system/src/test/lab";
 

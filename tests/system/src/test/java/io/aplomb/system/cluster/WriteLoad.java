@@ -10,10 +10,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Somebody who changes the configuration all the time, on one machine after the other, and
- * remembers what was accepted: that must be there for good.
- */
+/** Writer that continuously changes the configuration, on each machine in turn, and records the accepted changes, which must never be lost. */
 public final class WriteLoad implements AutoCloseable {
     private static final String PREFIX = "written-";
     private static final int PAUSE_MS = 200;
@@ -28,7 +25,7 @@ public final class WriteLoad implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("writer").unstarted(this::run);
     }
 
-    /** Begins. */
+    /** Starts the writer. */
     public static WriteLoad start(ClusterLab lab) {
         WriteLoad load = new WriteLoad(lab);
         load.thread.start();
@@ -61,16 +58,16 @@ public final class WriteLoad implements AutoCloseable {
                 }
             }
         } catch (IOException | AssertionError died) {
-            // The machine lost its power meanwhile: nothing was accepted.
+            // The machine lost power in the meantime, so the change was not acknowledged.
         }
     }
 
-    /** How many changes were accepted. */
+    /** Returns the number of accepted changes. */
     public synchronized int count() {
         return accepted.size();
     }
 
-    /** What was accepted and is not in a configuration's text. */
+    /** Returns the accepted changes that are missing from a configuration's text. */
     public synchronized List<Integer> missingIn(String configuration) {
         return accepted.stream()
                 .filter(number -> !configuration.contains("\"" + PREFIX + number + "\""))

@@ -1,7 +1,4 @@
-/**
- * Several machines on one, in which whole clusters run, and witnesses from outside of what the
- * clusters promise.
- */
+/** Simulated machines on one host for running whole clusters, and external observers that check the clusters' guarantees. */
 @NullMarked
 package io.aplomb.system.cluster;
 

@@ -8,36 +8,28 @@ import java.net.Socket;
 import java.net.URI;
 import javax.net.ssl.SSLContext;
 
-/** Asks one question a connection, from the network of the calling thread. */
+/** Minimal HTTP client that sends one request per connection, from the calling thread's network namespace. */
 public final class Browser {
 
     private static final int PATIENCE_MS = 30_000;
 
     private final SSLContext tls;
 
-    /**
-     * A new one.
-     *
-     * @param tls what it trusts
-     */
+    /** Creates a client. @param tls the context that defines the trusted certificates */
     public Browser(SSLContext tls) {
         this.tls = tls;
     }
 
-    /** An answer: its status, its head, its body. */
+    /** A response, with its status, head and body. */
     public record Page(int status, String head, String body) {
 
-        /** The first line of the body. */
+        /** Returns the first line of the body. */
         public String firstLine() {
             return body.lines().findFirst().orElse("");
         }
     }
 
-    /**
-     * GET of a URI with an address for a host.
-     *
-     * @param fields further header lines, each ended by CR LF
-     */
+    /** Sends a GET to a URI whose host is an IP address. @param fields additional header lines, each terminated by CRLF */
     public Page get(String uri, String fields) throws IOException {
         URI target = URI.create(uri);
         boolean secure = target.getScheme().equals("https");
@@ -62,7 +54,7 @@ public final class Browser {
     private static Page page(String answer) {
         int end = answer.indexOf("\r\n\r\n");
         if (!answer.startsWith("HTTP/1.") || end < 0) {
-            throw new AssertionError("not an answer: " + answer);
+            throw new AssertionError("not an HTTP response: " + answer);
         }
         return new Page(
                 Integer.parseInt(answer.substring(9, 12)),

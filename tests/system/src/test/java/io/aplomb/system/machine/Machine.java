@@ -12,12 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * A machine of a lab by itself, on no cable: its network has only the addresses it is given, its
- * {@code /etc} can hold more files than the real one, and its processes die with it.
- *
- * <p>Needs root; elsewhere the test is skipped. One test thread drives it.
- */
+/** Standalone lab machine, not connected to any network. It has only the addresses it is given, its {@code /etc} can hold additional files, and its processes die with it. <p>Requires root; otherwise the test is skipped. Not thread-safe. */
 public final class Machine implements Closeable {
     private final Cables none;
     private final LabMachine machine;
@@ -27,12 +22,7 @@ public final class Machine implements Closeable {
         this.machine = machine;
     }
 
-    /**
-     * Starts one.
-     *
-     * @param folder of the test; what lies in its {@code etc} appears in the machine's {@code /etc}
-     * @param addresses of IP version 4 that are the machine's own
-     */
+    /** Starts a machine. @param folder the test's directory; the files in its {@code etc} appear in the machine's {@code /etc} @param addresses the machine's IPv4 addresses */
     public static Machine start(Path folder, Collection<String> addresses) throws IOException {
         RequiredRights.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
@@ -51,7 +41,7 @@ public final class Machine implements Closeable {
         return started;
     }
 
-    /** Runs something whose sockets are the machine's. */
+    /** Runs a task whose sockets belong to the machine's network namespace. */
     public <T> T inside(Callable<T> work) {
         try {
             return machine.call(work);
@@ -60,17 +50,17 @@ public final class Machine implements Closeable {
         }
     }
 
-    /** Runs a program to its end; children it leaves behind go on in the machine. */
+    /** Runs a program until it exits. Its child processes keep running in the machine. */
     public Outcome run(List<String> program) throws IOException {
         return machine.run(program);
     }
 
-    /** Its first process. */
+    /** Returns the PID of the machine's init process. */
     public long init() {
         return machine.init();
     }
 
-    /** A file of the machine, as this process reaches it. */
+    /** Returns the path through which this process can access a file of the machine. */
     public Path file(String path) {
         return Path.of("/proc/" + machine.init() + "/root" + path);
     }

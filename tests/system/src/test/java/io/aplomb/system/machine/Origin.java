@@ -14,10 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A web server that answers every request with its name in one line and the request's head after
- * it.
- */
+/** Test web server that responds to every request with its name on one line, followed by the request head. */
 public final class Origin implements Closeable {
 
     private static final int HEAD_LIMIT_BYTES = 65_536;
@@ -32,15 +29,11 @@ public final class Origin implements Closeable {
         this.tls = tls;
     }
 
-    /**
-     * Starts one in the network of the calling thread.
-     *
-     * @param tls null for a server in clear
-     */
+    /** Starts a server in the calling thread's network namespace. @param tls null for cleartext */
     public static Origin listening(String name, String address, int port, @Nullable SSLContext tls)
             throws IOException {
         ServerSocket listener = new ServerSocket();
-        // A load balancer of the same machine may listen on the same port of all addresses.
+        // A load balancer on the same machine may listen on the same port with a wildcard address.
         listener.setOption(StandardSocketOptions.SO_REUSEPORT, true);
         listener.bind(new InetSocketAddress(address, port));
         Origin origin = new Origin(name, listener, tls);
@@ -72,7 +65,7 @@ public final class Origin implements Closeable {
                 }
             }
         } catch (IOException gone) {
-            // A health check that only connects, or a client that has seen enough.
+            // A health check that only connects, or a client that disconnected early.
         }
     }
 
@@ -84,7 +77,7 @@ public final class Origin implements Closeable {
         return socket;
     }
 
-    /** One request's head; empty at the end of the connection. */
+    /** Reads one request head. Returns an empty string at the end of the connection. */
     private static String head(Socket socket) throws IOException {
         InputStream in = socket.getInputStream();
         StringBuilder head = new StringBuilder();

@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 
-/** A port of 127.0.0.1 behind which one of a machine's own loopback ports answers. */
+/** Forwarder from a local port on 127.0.0.1 to a loopback port inside a lab machine. */
 public final class Passage implements AutoCloseable {
     private static final int BACKLOG = 64;
 
@@ -23,7 +23,7 @@ public final class Passage implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Opens one, on a free port. */
+    /** Starts forwarding from a free port. */
     public static Passage to(LabMachine machine, int port) throws IOException {
         var listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
         Passage passage = new Passage(machine, port, listener);
@@ -31,7 +31,7 @@ public final class Passage implements AutoCloseable {
         return passage;
     }
 
-    /** What to open in a browser. */
+    /** Returns the URL to open in a browser. */
     public String url() {
         return "http://127.0.0.1:" + listener.getLocalPort() + "/";
     }
@@ -54,7 +54,7 @@ public final class Passage implements AutoCloseable {
             server.connect(new InetSocketAddress("127.0.0.1", target));
             Relay.carry(client, server);
         } catch (IOException unreachable) {
-            // the browser sees its connection end, as when it had asked there itself
+            // the browser sees its connection close, as it would with a direct connection
         }
     }
 

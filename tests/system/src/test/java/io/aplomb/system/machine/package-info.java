@@ -1,6 +1,4 @@
-/**
- * A second machine on this one, for tests that need addresses, files and processes of their own.
- */
+/** Simulated machine on this host, for tests that need their own addresses, files and processes. */
 @NullMarked
 package io.aplomb.system.machine;
 

@@ -3,26 +3,22 @@ package io.aplomb.vip.keepalived;
 import io.aplomb.base.Bytes;
 import java.util.List;
 
-/** The files a configuration names, as seen by whoever loads it. Called on the loading thread. */
+/** Access to the files that a configuration references. Called on the loading thread. */
 public interface KeepalivedFiles {
 
-    /** The bytes of a file; a relative path starts at the directory of the program. */
+    /** Reads a file. A relative path is resolved against the program's working directory. */
     Content read(String path);
 
-    /** The names of what a directory holds, in any order; none when it cannot be read. */
+    /** Returns the names of a directory's entries in any order, or an empty list if it is unreadable. */
     List<String> list(String directory);
 
-    /** The outcome of reading a file. */
+    /** Result of reading a file. */
     sealed interface Content {
 
-        /** The whole file. */
+        /** The complete content. */
         record Octets(Bytes bytes) implements Content {}
 
-        /**
-         * It cannot be read.
-         *
-         * @param reason words for a message, such as {@code No such file or directory}
-         */
+        /** The file is unreadable. @param reason text for an error message, such as {@code No such file or directory} */
         record Unreadable(String reason) implements Content {}
     }
 }

@@ -1,7 +1,4 @@
-/**
- * The language of keepalived.conf, as keepalived 2.2.7 reads it: {@code syntax} makes a tree of the
- * files, {@code keyword} knows all keywords, {@code compile} makes the model.
- */
+/** Parser for keepalived.conf, compatible with keepalived 2.2.7. {@code syntax} builds a tree from the files, {@code keyword} lists all keywords and {@code compile} builds the model. */
 @NullMarked
 package io.aplomb.vip.keepalived;
 

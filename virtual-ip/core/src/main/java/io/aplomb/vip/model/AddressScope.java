@@ -1,6 +1,6 @@
 package io.aplomb.vip.model;
 
-/** How far an address or route is valid, with the kernel's number. */
+/** Scope of an address or route, with the kernel's numeric value. */
 public enum AddressScope {
     GLOBAL(0),
     SITE(200),
@@ -14,7 +14,7 @@ public enum AddressScope {
         this.number = number;
     }
 
-    /** {@code rtm_scope} and {@code ifa_scope} of rtnetlink. */
+    /** Returns the value for {@code rtm_scope} and {@code ifa_scope} in rtnetlink. */
     public int number() {
         return number;
     }

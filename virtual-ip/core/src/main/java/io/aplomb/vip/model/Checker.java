@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** How a real server is watched. */
+/** Health check of a real server. */
 public sealed interface Checker {
 
     Timing timing();
 
     SourcePosition position();
 
-    /** The same, but down until it has succeeded. */
+    /** Returns a copy that counts as down until its first success. */
     default Checker untilChecked() {
         Timing waiting = timing().withAlpha();
         return switch (this) {
@@ -34,15 +34,10 @@ public sealed interface Checker {
         };
     }
 
-    /** {@code TCP_CHECK}: a connection succeeds. */
+    /** {@code TCP_CHECK}: succeeds if a connection can be established. */
     record Tcp(Target target, Timing timing, SourcePosition position) implements Checker {}
 
-    /**
-     * {@code HTTP_GET} and {@code SSL_GET}: each page is asked for in turn.
-     *
-     * @param serverName {@code enable_sni}: the virtual host is told in the TLS handshake
-     * @param fastRecovery no delay between the pages until the server is up
-     */
+    /** {@code HTTP_GET} and {@code SSL_GET}: requests each page in turn. @param serverName {@code enable_sni}: send the virtual host in the TLS handshake @param fastRecovery request the pages without delay while the server is down */
     record Http(
             Target target,
             boolean tls,
@@ -58,24 +53,14 @@ public sealed interface Checker {
         }
     }
 
-    /** What the request line says, and whether the end of the connection is asked for. */
+    /** HTTP version of the request, and whether it includes {@code Connection: close}. */
     enum HttpVersion {
         HTTP_1_0,
         HTTP_1_0_CLOSE,
         HTTP_1_1
     }
 
-    /**
-     * A page and what it must be like.
-     *
-     * @param virtualHost null for the address
-     * @param digest MD5 of the body in lower-case hexadecimal digits, null for any
-     * @param statuses ranges of status codes, both ends included; 200-299 unless configured
-     * @param pattern searched for in the body, null for none
-     * @param patternMustNotMatch {@code regex_no_match}
-     * @param fromOffset first byte of the body at which the pattern may match
-     * @param toOffset last one, -1 for no limit
-     */
+    /** URL to request, with the expected response. @param virtualHost null to use the address @param digest MD5 of the body in lower-case hexadecimal, or null for any @param statuses accepted status codes; 200-299 by default @param pattern regular expression to search for in the body, or null @param patternMustNotMatch {@code regex_no_match} @param fromOffset first byte of the body at which the pattern may match @param toOffset last such byte, or -1 for no limit */
     record Page(
             String path,
             @Nullable String virtualHost,
@@ -90,28 +75,19 @@ public sealed interface Checker {
         }
     }
 
-    /** Status codes, both ends included. */
+    /** Inclusive range of status codes. */
     record StatusRange(int first, int last) {}
 
-    /**
-     * {@code MISC_CHECK}: a program ends with 0.
-     *
-     * @param dynamic {@code misc_dynamic}: an exit status from 2 on sets the weight to it less 2
-     */
+    /** {@code MISC_CHECK}: succeeds if a program exits with 0. @param dynamic {@code misc_dynamic}: an exit status of 2 or more sets the weight to the status minus 2 */
     record Misc(
             Script script, long timeoutNs, boolean dynamic, Timing timing, SourcePosition position)
             implements Checker {}
 
-    /**
-     * {@code DNS_CHECK}: a question over UDP is answered.
-     *
-     * @param type {@code SOA} unless configured
-     * @param name {@code .} unless configured
-     */
+    /** {@code DNS_CHECK}: succeeds if a UDP query is answered. @param type {@code SOA} by default @param name {@code .} by default */
     record Dns(Target target, DnsType type, String name, Timing timing, SourcePosition position)
             implements Checker {}
 
-    /** The types of a question, with their numbers (RFC 1035 section 3.2.2, RFC 3596). */
+    /** Query types with their numeric codes (RFC 1035 section 3.2.2, RFC 3596). */
     enum DnsType {
         A(1),
         NS(2),
@@ -132,16 +108,7 @@ public sealed interface Checker {
         }
     }
 
-    /**
-     * Where a check connects.
-     *
-     * @param address the real server's unless configured
-     * @param port the real server's unless configured
-     * @param bindAddress null for any
-     * @param bindInterface null for any
-     * @param bindPort 0 for any
-     * @param mark put on packets, 0 for none
-     */
+    /** Connection settings of a check. @param address the real server's address by default @param port the real server's port by default @param bindAddress null for any @param bindInterface null for any @param bindPort 0 for any @param mark firewall mark for the packets, or 0 for none */
     record Target(
             IpAddress address,
             int port,
@@ -151,16 +118,7 @@ public sealed interface Checker {
             long mark,
             long connectTimeoutNs) {}
 
-    /**
-     * When a check runs and how often it may fail.
-     *
-     * @param delayNs from one check to the next
-     * @param retries further tries before a server that is up counts as down
-     * @param retryDelayNs before such a try
-     * @param warmupNs the first check comes after a chance part of that
-     * @param alpha the server counts as down until the check has succeeded
-     * @param logAllFailures each failure is logged, not only the one that counts
-     */
+    /** Schedule and retry settings of a check. @param delayNs interval between checks @param retries number of retries before a server that is up is marked down @param retryDelayNs delay before a retry @param warmupNs upper bound of the random delay before the first check @param alpha whether the server counts as down until the first success @param logAllFailures whether to log every failure, not only the one that marks the server down */
     record Timing(
             long delayNs,
             int retries,

@@ -4,26 +4,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The block {@code global_defs} and the few global keywords outside it. What instances inherit is
- * in the instances.
- *
- * @param routerId {@code router_id} or, of old, {@code lvs_id}; the host name when not given
- * @param instanceName {@code instance}: distinguishes several programs on a machine; part of the
- *     names of pid and data files
- * @param scriptUser who runs scripts that name nobody; null for the user {@code keepalived_script}
- *     if there is one, otherwise the user of the program
- * @param scriptSecurity {@code enable_script_security}: do not run as root what others can write
- * @param startupDelayNs {@code vrrp_startup_delay}: how long instances wait before they start
- * @param defaultInterface where addresses go that name no interface and whose instance has none
- * @param scheduling how the thread of the protocol is scheduled
- * @param logUnknownRouterIds whether adverts of unknown virtual routers are logged
- * @param vmacPrefix begin of the names of generated interfaces, {@code vrrp} by default
- * @param nftablesTable name of the table made for {@code no_accept}, {@code aplomb} by default
- * @param writeStatesOnReload {@code fifo_write_vrrp_states_on_reload}
- * @param dataUsesInstance {@code data_use_instance}: the name of the instance is part of the names
- *     of the files that SIGUSR1 writes
- */
+/** The {@code global_defs} block and the few global keywords outside it. Settings that instances inherit are stored in the instances. @param routerId {@code router_id} or the legacy {@code lvs_id}; the host name by default @param instanceName {@code instance}: distinguishes several daemons on one machine and is part of the PID and data file names @param scriptUser default user for scripts; if null, {@code keepalived_script} if that user exists, otherwise the daemon's user @param scriptSecurity {@code enable_script_security}: do not run scripts as root if other users can modify them @param startupDelayNs {@code vrrp_startup_delay}: delay before instances start @param defaultInterface interface for addresses if neither they nor their instance name one @param scheduling scheduling of the protocol thread @param logUnknownRouterIds whether to log adverts for unknown virtual routers @param vmacPrefix name prefix of generated interfaces; {@code vrrp} by default @param nftablesTable name of the table for {@code no_accept}; {@code aplomb} by default @param writeStatesOnReload {@code fifo_write_vrrp_states_on_reload} @param dataUsesInstance {@code data_use_instance}: include the instance name in the names of the files written on SIGUSR1 */
 public record GlobalDefinitions(
         String routerId,
         @Nullable String instanceName,
@@ -45,34 +26,14 @@ public record GlobalDefinitions(
         Mail mail,
         VirtualServerDefaults virtualServers) {
 
-    /**
-     * A script that is awaited.
-     *
-     * @param timeoutNs after which it is ended
-     */
+    /** Script that the daemon waits for. @param timeoutNs time after which it is terminated */
     public record LimitedScript(Script script, long timeoutNs) {}
 
-    /**
-     * How the thread of the protocol is scheduled.
-     *
-     * @param realTimePriority {@code vrrp_rt_priority} 1..99; 0 to leave it to the program
-     * @param maxAutoPriority {@code max_auto_priority}: the highest real-time priority the program
-     *     may give itself when it runs late, 1..99; 0 for never
-     * @param minAutoPriorityDelayNs how late it must run for that
-     */
+    /** Scheduling of the protocol thread. @param realTimePriority {@code vrrp_rt_priority}, 1 to 99, or 0 to let the daemon choose @param maxAutoPriority {@code max_auto_priority}: the highest real-time priority to which the daemon may raise itself when it runs late, 1 to 99, or 0 for never @param minAutoPriorityDelayNs the delay that triggers such an increase */
     public record Scheduling(
             int realTimePriority, int maxAutoPriority, long minAutoPriorityDelayNs) {}
 
-    /**
-     * Where e-mail goes. Whether an instance sends any is in the instance.
-     *
-     * @param recipients {@code notification_email}
-     * @param from null for {@code keepalived@HOST}
-     * @param serverHost name or address; null when no e-mail can be sent
-     * @param heloName null for the host name
-     * @param alertFaults whether the fault state is worth an e-mail (false: {@code
-     *     no_email_faults})
-     */
+    /** E-mail settings. Each instance specifies whether it sends e-mail. @param recipients {@code notification_email} @param from null for {@code keepalived@HOST} @param serverHost name or address of the SMTP server, or null to disable e-mail @param heloName null for the host name @param alertFaults whether entering the fault state sends an e-mail (false for {@code no_email_faults}) */
     public record Mail(
             List<String> recipients,
             @Nullable String from,
@@ -88,15 +49,7 @@ public record GlobalDefinitions(
         }
     }
 
-    /**
-     * What concerns all virtual servers.
-     *
-     * @param flushAtStart {@code lvs_flush}: remove what others left in the kernel's tables
-     * @param flushOnStop {@code lvs_flush_on_stop}
-     * @param notifyAtStart {@code rs_init_notifies}: scripts are told of real servers starting up
-     * @param alertEachCheck false ({@code no_checker_emails}): e-mail only when a real server comes
-     *     or goes as a whole
-     */
+    /** Settings for all virtual servers. @param flushAtStart {@code lvs_flush}: clear existing entries from the kernel's tables @param flushOnStop {@code lvs_flush_on_stop} @param notifyAtStart {@code rs_init_notifies}: run the notify scripts of real servers at startup @param alertEachCheck false for {@code no_checker_emails}: send e-mail only when a real server as a whole goes up or down */
     public record VirtualServerDefaults(
             boolean flushAtStart,
             boolean flushOnStop,

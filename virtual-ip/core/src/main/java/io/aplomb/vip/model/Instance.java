@@ -5,27 +5,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A virtual router on this machine: {@code vrrp_instance}.
- *
- * @param interfaceName null only with unicast
- * @param virtualRouterId 1..255
- * @param priority 1..255; 255: this machine owns the addresses
- * @param advertIntervalNs a whole number of seconds 1..255 in version 2, of centiseconds up to
- *     40.95 s in version 3
- * @param version 2 (RFC 3768) or 3 (RFC 9568)
- * @param v6 the family of the adverts and of {@code addresses}
- * @param authentication null for none; only with version 2
- * @param addresses those told in adverts
- * @param excludedAddresses added and removed with the others, of any family, never told
- * @param sourceAddress source of the adverts, null for the interface's own
- * @param trackSource {@code track_src_ip}: the loss of the source address is the fault state
- * @param trackInterface whether the loss of the instance's own interface is the fault state (false:
- *     {@code dont_track_primary})
- * @param virtualMac null when the addresses are on the interface itself
- * @param accept whether a master that does not own the addresses takes packets for them
- * @param promoteSecondaries set on the interface so that removing one address keeps the others
- */
+/** Configuration of one virtual router: a {@code vrrp_instance} block. @param interfaceName may be null only with unicast @param virtualRouterId 1 to 255 @param priority 1 to 255, where 255 denotes the address owner @param advertIntervalNs 1 to 255 whole seconds in version 2; whole centiseconds up to 40.95 s in version 3 @param version 2 (RFC 3768) or 3 (RFC 9568) @param v6 the family of the adverts and of {@code addresses} @param authentication null for none; version 2 only @param addresses the addresses listed in adverts @param excludedAddresses addresses of any family that are added and removed with the others but not advertised @param sourceAddress source of the adverts, or null for the interface's address @param trackSource {@code track_src_ip}: enter the fault state if the source address is lost @param trackInterface whether to enter the fault state if the instance's interface goes down (false for {@code dont_track_primary}) @param virtualMac null if the addresses are assigned to the interface itself @param accept whether a master that is not the address owner accepts packets for the addresses @param promoteSecondaries whether to configure the interface so that removing one address keeps the others */
 public record Instance(
         String name,
         State initialState,
@@ -59,7 +39,7 @@ public record Instance(
         routes = List.copyOf(routes);
     }
 
-    /** The same that watches something else. */
+    /** Returns a copy with other tracked items. */
     public Instance withTracking(Tracking other) {
         return new Instance(
                 name,
@@ -89,48 +69,33 @@ public record Instance(
                 position);
     }
 
-    /** Whether this machine owns the addresses: its priority never changes. */
+    /** Returns whether this machine is the address owner, whose priority never changes. */
     public boolean isAddressOwner() {
         return priority == 255;
     }
 
-    /** What an instance is before the first advert. */
+    /** Initial state of an instance. */
     public enum State {
-        /** It waits for a master before it becomes one. */
+        /** Listens for a master before becoming master. */
         BACKUP,
-        /** It becomes master as soon as the protocol allows. */
+        /** Becomes master as soon as the protocol allows. */
         MASTER
     }
 
-    /**
-     * Authentication by a word in clear (RFC 2338 section 5.3.6), or by IPsec AH.
-     *
-     * @param password 1 to 8 octets, one character each
-     */
+    /** Authentication by clear-text password (RFC 2338 section 5.3.6) or IPsec AH. @param password 1 to 8 bytes, one character each */
     public record Authentication(Type type, String password) {
 
-        /** The field {@code Auth Type}. */
+        /** Value of the {@code Auth Type} field. */
         public enum Type {
             PASS,
             AH
         }
     }
 
-    /** Whether and when an instance takes over from a master of lower priority. */
+    /** Settings for preempting a master of lower priority. */
     public record Preemption(boolean enabled, long delayNs) {}
 
-    /**
-     * Where the protocol is bent.
-     *
-     * @param downTimerAdverts adverts missed until the master counts as gone, 3 in the RFCs
-     * @param answerLowerPriority whether a master that hears a lower priority sends an advert at
-     *     once (false: {@code lower_prio_no_advert}, as the RFCs say)
-     * @param answerHigherPriority {@code higher_prio_send_advert}: a master that hears a higher
-     *     priority sends one more advert before it yields
-     * @param checkAddressesOnce {@code skip_check_adv_addr}: the addresses in adverts of the same
-     *     master are compared only once
-     * @param strict {@code vrrp_strict}: nothing the RFCs do not allow
-     */
+    /** Options that vary the protocol. @param downTimerAdverts number of missed adverts after which the master is considered down; 3 in the RFCs @param answerLowerPriority whether a master immediately answers a lower-priority advert with its own (false for {@code lower_prio_no_advert}, as the RFCs specify) @param answerHigherPriority {@code higher_prio_send_advert}: a master that receives a higher-priority advert sends one more advert before yielding @param checkAddressesOnce {@code skip_check_adv_addr}: check the advertised addresses only once per master @param strict {@code vrrp_strict}: forbid everything that the RFCs do not allow */
     public record Protocol(
             int downTimerAdverts,
             boolean answerLowerPriority,

@@ -2,18 +2,7 @@ package io.aplomb.vip.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who is told when an instance or a group changes its state. The scripts get only the arguments
- * configured, but for {@code any}, which gets four more: {@code INSTANCE} or {@code GROUP}, the
- * name, the state, the priority.
- *
- * @param any run after the script of the state
- * @param deletedAsState {@code notify_deleted}: an instance gone in a reload is told as DELETED,
- *     not as FAULT
- * @param masterSeesLowerPriority run when a master receives an advert of lower priority
- * @param mail whether e-mail is sent; all that {@code smtp_alert} inherits is resolved
- * @param priorityChanges whether pipes are told of changed priorities
- */
+/** Notification settings for the state changes of an instance or sync group. Scripts receive only their configured arguments, except {@code any}, which receives four more: {@code INSTANCE} or {@code GROUP}, the name, the state and the priority. @param any script run after the state-specific script @param deletedAsState {@code notify_deleted}: report an instance removed by a reload as DELETED instead of FAULT @param masterSeesLowerPriority script run when a master receives a lower-priority advert @param mail whether to send e-mail, with the inheritance of {@code smtp_alert} resolved @param priorityChanges whether to write priority changes to the FIFOs */
 public record Notifications(
         @Nullable Script master,
         @Nullable Script backup,

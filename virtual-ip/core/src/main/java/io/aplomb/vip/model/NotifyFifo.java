@@ -3,12 +3,7 @@ package io.aplomb.vip.model;
 import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A named pipe that is told of every change of state, one line each.
- *
- * @param owner who owns the pipe if the program makes it; null for the program's own user
- * @param reader started by the program with the pipe's path as last argument, null for none
- */
+/** FIFO to which the daemon writes one line per state change. @param owner owner of the FIFO if the daemon creates it, or null for the daemon's user @param reader script that the daemon starts with the FIFO's path as last argument, or null */
 public record NotifyFifo(
         String path,
         @Nullable ScriptUser owner,

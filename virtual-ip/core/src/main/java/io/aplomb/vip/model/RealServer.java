@@ -5,16 +5,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A server behind a virtual server: {@code real_server}.
- *
- * @param weight 0..65535
- * @param inhibitOnFailure it stays in the tables with weight 0 when a check fails
- * @param upperThreshold connections from which on it gets no more, 0 for no limit
- * @param lowerThreshold connections below which it gets some again, 0 for the kernel's choice
- * @param mail whether e-mail is sent for it
- * @param checkers all must succeed; empty for a server that is always up
- */
+/** Backend of a virtual server: a {@code real_server} block. @param weight 0 to 65535 @param inhibitOnFailure whether it stays in the tables with weight 0 when a check fails @param upperThreshold connection count at which it stops receiving new ones, or 0 for no limit @param lowerThreshold connection count below which it receives new ones again, or 0 for the kernel's default @param mail whether to send e-mail on its state changes @param checkers checks that must all succeed; if empty, the server is always up */
 public record RealServer(
         IpAddress address,
         int port,
@@ -33,7 +24,7 @@ public record RealServer(
         checkers = List.copyOf(checkers);
     }
 
-    /** The same, but down until its checks have succeeded. */
+    /** Returns a copy that counts as down until its checks have succeeded. */
     RealServer untilChecked() {
         return new RealServer(
                 address,

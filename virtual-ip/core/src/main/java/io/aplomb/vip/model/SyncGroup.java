@@ -3,13 +3,7 @@ package io.aplomb.vip.model;
 import io.aplomb.base.SourcePosition;
 import java.util.List;
 
-/**
- * Instances that change their state together: {@code vrrp_sync_group}.
- *
- * @param members names of instances, at least one, in file order
- * @param weightsCount {@code sync_group_tracking_weight}: weights of members keep their meaning;
- *     otherwise they are 0 in the members already
- */
+/** Instances that change state together: a {@code vrrp_sync_group} block. @param members instance names in file order; at least one @param weightsCount {@code sync_group_tracking_weight}: the members' tracking weights apply; otherwise they have already been set to 0 */
 public record SyncGroup(
         String name,
         List<String> members,
@@ -22,7 +16,7 @@ public record SyncGroup(
         members = List.copyOf(members);
     }
 
-    /** The same that watches something else. */
+    /** Returns a copy with other tracked items. */
     public SyncGroup withTracking(Tracking other) {
         return new SyncGroup(name, members, other, notifications, weightsCount, position);
     }

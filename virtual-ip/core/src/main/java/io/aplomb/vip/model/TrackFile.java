@@ -3,13 +3,7 @@ package io.aplomb.vip.model;
 import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file holding a number: {@code track_file}. The number times the weight is added to the
- * priority; with weight 0 any number but 0 is the fault state.
- *
- * @param weight used by those who track it without a weight of their own; 1 unless configured
- * @param initial what is written to the file at the start, null for nothing
- */
+/** Tracked file that contains a number: a {@code track_file} block. The number multiplied by the weight is added to the priority. With weight 0, any non-zero number causes the fault state. @param weight default for references without their own weight; 1 unless configured @param initial value written to the file at startup, or null */
 public record TrackFile(
         String name,
         String path,
@@ -18,10 +12,6 @@ public record TrackFile(
         @Nullable InitialValue initial,
         SourcePosition position) {
 
-    /**
-     * {@code init_file}.
-     *
-     * @param overwrite whether a file that is there is written too
-     */
+    /** The {@code init_file} setting. @param overwrite whether to overwrite an existing file */
     public record InitialValue(long value, boolean overwrite) {}
 }

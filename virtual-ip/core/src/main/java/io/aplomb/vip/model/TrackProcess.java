@@ -3,20 +3,7 @@ package io.aplomb.vip.model;
 import io.aplomb.base.SourcePosition;
 import java.util.List;
 
-/**
- * Processes that must run: {@code vrrp_track_process}.
- *
- * @param command name of the command as in {@code /proc/PID/comm} (first 15 bytes count), or its
- *     first word when the command line is compared
- * @param parameters compared as {@code parameterMatch} says
- * @param fullCommand compares the command line, not only the name
- * @param weight used by those who track it without a weight of their own, -254..254; 0 unless
- *     configured (which the manual says is 1)
- * @param quorum least number of processes for success
- * @param quorumMax most of them for success, {@link Integer#MAX_VALUE} for no limit
- * @param forkDelayNs how long the quorum must have been there until it counts
- * @param terminateDelayNs how long it must have been gone until it counts
- */
+/** Tracked processes: a {@code vrrp_track_process} block. @param command the name as in {@code /proc/PID/comm} (only the first 15 bytes count), or the first argument if the command line is compared @param parameters arguments to compare according to {@code parameterMatch} @param fullCommand whether to compare the command line instead of only the name @param weight default for references without their own weight, -254 to 254; 0 unless configured (although the manual says 1) @param quorum minimum number of matching processes @param quorumMax maximum number of matching processes, or {@link Integer#MAX_VALUE} for no limit @param forkDelayNs how long the quorum must be met before the item is up @param terminateDelayNs how long the quorum must be lost before the item is down */
 public record TrackProcess(
         String name,
         String command,
@@ -35,15 +22,15 @@ public record TrackProcess(
         parameters = List.copyOf(parameters);
     }
 
-    /** How the parameters of a process are compared with those configured. */
+    /** Mode for comparing a process's arguments with the configured ones. */
     public enum ParameterMatch {
-        /** Not at all. */
+        /** Arguments are ignored. */
         NONE,
-        /** All of them, no more and no fewer. */
+        /** The arguments must match exactly. */
         EXACT,
-        /** The first ones are exactly those configured; more may follow. */
+        /** The first arguments must match exactly; more may follow. */
         PARTIAL,
-        /** As partial, and the last one configured may be only the begin of that of the process. */
+        /** Like {@link #PARTIAL}, but the last configured argument may be a prefix of the actual one. */
         INITIAL
     }
 }

@@ -2,17 +2,7 @@ package io.aplomb.vip.model;
 
 import io.aplomb.base.SourcePosition;
 
-/**
- * A check run again and again: {@code vrrp_script}.
- *
- * @param timeoutNs after which a run counts as failed; the interval unless configured
- * @param weight used by those who track it without a weight of their own, -253..253; 0: its failure
- *     is their fault state
- * @param reverse whether the weight counts the other way round
- * @param rise successes in a row until it counts as up, at least 1
- * @param fall failures in a row until it counts as down, at least 1
- * @param initiallyFailed {@code init_fail}: it counts as down until it has succeeded
- */
+/** Periodic check script: a {@code vrrp_script} block. @param timeoutNs time after which a run counts as failed; the interval by default @param weight default for references without their own weight, -253 to 253; with 0, a failure causes the fault state @param reverse whether the effect of the weight is inverted @param rise consecutive successes required to count as up, at least 1 @param fall consecutive failures required to count as down, at least 1 @param initiallyFailed {@code init_fail}: counts as down until the first success */
 public record TrackScript(
         String name,
         Script script,

@@ -3,7 +3,7 @@ package io.aplomb.vip.model;
 import java.util.List;
 import java.util.Set;
 
-/** Everything an instance or a group watches. */
+/** All items that an instance or a sync group tracks. */
 public record Tracking(
         List<Track> interfaces, List<Track> scripts, List<Track> files, List<Track> processes) {
 
@@ -16,7 +16,7 @@ public record Tracking(
         processes = List.copyOf(processes);
     }
 
-    /** The same without some scripts. */
+    /** Returns a copy without the named scripts. */
     public Tracking withoutScripts(Set<String> names) {
         List<Track> others =
                 scripts.stream().filter(track -> !names.contains(track.name())).toList();

@@ -3,21 +3,13 @@ package io.aplomb.vip.model;
 import io.aplomb.base.net.IpAddress;
 import java.util.List;
 
-/** How adverts travel. */
+/** Delivery method for adverts. */
 public sealed interface Transport {
 
-    /** To a group on the link: 224.0.0.18 or ff02::12 unless configured. */
+    /** Multicast to a group on the link; 224.0.0.18 or ff02::12 by default. */
     record Multicast(IpAddress group) implements Transport {}
 
-    /**
-     * To each peer.
-     *
-     * @param peers may be empty only if {@code faultWithoutPeers}
-     * @param ttl of adverts sent
-     * @param checkSource whether adverts of others than the peers are dropped
-     * @param faultWithoutPeers {@code unicast_fault_no_peer}: without peers the instance is in the
-     *     fault state
-     */
+    /** Unicast to each peer. @param peers may be empty only if {@code faultWithoutPeers} is set @param ttl TTL of outgoing adverts @param checkSource whether to drop adverts that do not come from a peer @param faultWithoutPeers {@code unicast_fault_no_peer}: enter the fault state if there are no peers */
     record Unicast(List<Peer> peers, int ttl, boolean checkSource, boolean faultWithoutPeers)
             implements Transport {
         public Unicast {
@@ -25,6 +17,6 @@ public sealed interface Transport {
         }
     }
 
-    /** One other router; adverts from it are dropped when their TTL is outside the limits. */
+    /** Unicast peer. Its adverts are dropped if their TTL is outside the limits. */
     record Peer(IpAddress address, int minTtl, int maxTtl) {}
 }

@@ -4,18 +4,7 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An address that a master has.
- *
- * @param prefixBits the full width unless configured
- * @param interfaceName where it goes; null for the instance's own interface
- * @param broadcast null for none
- * @param peer the other end of a point-to-point link, null for none
- * @param label for {@code ip address}, null for none
- * @param preferredSeconds {@code preferred_lft}: 0 for a deprecated address (what an IPv6 address
- *     of full width is unless configured), {@link #FOREVER} otherwise
- * @param tracked whether its loss makes the instance give up being master (false: {@code no_track})
- */
+/** Virtual IP address that the master holds. @param prefixBits the full address width by default @param interfaceName null for the instance's interface @param broadcast null for none @param peer the remote end of a point-to-point link, or null @param label the {@code ip address} label, or null @param preferredSeconds {@code preferred_lft}: 0 for a deprecated address (the default for IPv6 with a full-width prefix), otherwise {@link #FOREVER} @param tracked whether the instance stops being master if the address is lost (false for {@code no_track}) */
 public record VirtualAddress(
         IpAddress address,
         int prefixBits,
@@ -29,15 +18,15 @@ public record VirtualAddress(
         boolean tracked,
         SourcePosition position) {
 
-    /** A lifetime without end, as the kernel writes it. */
+    /** The kernel's value for an infinite lifetime. */
     public static final long FOREVER = 0xFFFF_FFFFL;
 
-    /** The address as written: with the prefix length if it is not the full width. */
+    /** Returns the address, followed by the prefix length unless that is the full width. */
     public String text() {
         return prefixBits == address.widthBits() ? address.toString() : address + "/" + prefixBits;
     }
 
-    /** Flags of {@code ip address add}, all of IPv6 but for {@code noPrefixRoute}. */
+    /** Flags of {@code ip address add}. All except {@code noPrefixRoute} are IPv6 only. */
     public record Flags(
             boolean home,
             boolean noDuplicateDetection,

@@ -6,19 +6,7 @@ import io.aplomb.base.net.IpNetwork;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A route that a master has, of {@code ip route add}.
- *
- * @param destination 0.0.0.0/0 or ::/0 for the default route
- * @param hops where to; empty for the kinds that discard, more than one to share the load
- * @param source preferred source address, null for none
- * @param table 254 ({@code main}) unless configured
- * @param scope null for the kernel's choice
- * @param metric 0 for none
- * @param mtu 0 for none
- * @param tos 0 for none
- * @param tracked whether its loss makes the instance give up being master (false: {@code no_track})
- */
+/** Route that the master installs, with the options of {@code ip route add}. @param destination 0.0.0.0/0 or ::/0 for the default route @param hops the next hops: none for route types that discard packets, several for multipath @param source preferred source address, or null @param table 254 ({@code main}) by default @param scope null to let the kernel choose @param metric 0 for none @param mtu 0 for none @param tos 0 for none @param tracked whether the instance stops being master if the route is lost (false for {@code no_track}) */
 public record VirtualRoute(
         Kind kind,
         IpNetwork destination,
@@ -37,21 +25,14 @@ public record VirtualRoute(
         hops = List.copyOf(hops);
     }
 
-    /**
-     * One way to go.
-     *
-     * @param gateway null when the destination is on the link
-     * @param interfaceName null for the kernel's choice, or the instance's interface when there is
-     *     no gateway either
-     * @param weight 1..256
-     */
+    /** Next hop of a route. @param gateway null if the destination is directly connected @param interfaceName null to let the kernel choose or, if there is no gateway either, to use the instance's interface @param weight 1 to 256 */
     public record Hop(
             @Nullable IpAddress gateway,
             @Nullable String interfaceName,
             int weight,
             boolean onLink) {}
 
-    /** What happens to packets, with the kernel's number. */
+    /** Route type, with the kernel's numeric value. */
     public enum Kind {
         UNICAST(1),
         BLACKHOLE(6),
@@ -65,7 +46,7 @@ public record VirtualRoute(
             this.number = number;
         }
 
-        /** {@code rtm_type} of rtnetlink. */
+        /** Returns the value for {@code rtm_type} in rtnetlink. */
         public int number() {
             return number;
         }

@@ -6,20 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A service balanced in the kernel: {@code virtual_server}.
- *
- * @param name as the configuration names it: address and port, {@code fwmark N}, {@code group X}
- * @param services where it is reached: one, or those of the group
- * @param onePacket {@code ops}: every UDP packet is balanced on its own
- * @param persistence null for none
- * @param sorryServer takes all connections while there is no quorum, null for none
- * @param alpha real servers count as down until their checks have succeeded
- * @param omega on stopping, scripts are told that the real servers and the quorum are gone
- * @param suspendWithoutAddress {@code ha_suspend}: no checks while this machine does not have the
- *     address
- * @param mail whether e-mail is sent for the quorum
- */
+/** Service that the kernel load-balances: a {@code virtual_server} block. @param name as in the configuration: address and port, {@code fwmark N} or {@code group X} @param services its one address or mark, or those of its group @param onePacket {@code ops}: schedule every UDP packet separately @param persistence null for none @param sorryServer server that receives all connections while there is no quorum, or null @param alpha whether real servers count as down until their checks have succeeded @param omega whether shutdown runs the down scripts of the real servers and the quorum @param suspendWithoutAddress {@code ha_suspend}: suspend checks while this machine does not hold the address @param mail whether to send e-mail on quorum changes */
 public record VirtualServer(
         String name,
         List<Service> services,
@@ -43,7 +30,7 @@ public record VirtualServer(
         realServers = List.copyOf(realServers);
     }
 
-    /** The same, but some of its real servers count as down until their checks have succeeded. */
+    /** Returns a copy in which the matching real servers count as down until their checks have succeeded. */
     public VirtualServer waitingFor(Predicate<RealServer> some) {
         return new VirtualServer(
                 name,
@@ -66,24 +53,24 @@ public record VirtualServer(
                 position);
     }
 
-    /** What a client must address. */
+    /** Selector for the packets that belong to the virtual server. */
     public sealed interface Service {
 
-        /** A port of one address or of several that follow each other, both ends included. */
+        /** Port on an inclusive range of addresses. */
         record Addresses(IpAddress first, IpAddress last, int port) implements Service {}
 
-        /** Packets with a mark of the firewall. */
+        /** Packets with a firewall mark. */
         record Mark(long mark, boolean v6) implements Service {}
     }
 
-    /** The protocol of connections; it has no meaning for marks. */
+    /** Transport protocol. Ignored for firewall marks. */
     public enum Protocol {
         TCP,
         UDP,
         SCTP
     }
 
-    /** How a real server is chosen, under the kernel's names (ipvsadm(8)). */
+    /** Scheduling algorithm, named as in ipvsadm(8). */
     public enum Scheduler {
         RR,
         WRR,
@@ -97,28 +84,20 @@ public record VirtualServer(
         NQ
     }
 
-    /** Options of a scheduler; {@code port} and {@code fallback} have a meaning for SH. */
+    /** Scheduler options. {@code port} and {@code fallback} apply to SH. */
     public record SchedulerFlags(boolean port, boolean fallback) {}
 
-    /** How packets reach a real server. */
+    /** Method of forwarding packets to a real server. */
     public enum Forwarding {
         NAT,
         DR,
         TUN
     }
 
-    /**
-     * A client stays with its real server.
-     *
-     * @param maskBits how many bits of the client's address count
-     */
+    /** Persistence, which sends a client's connections to the same real server. @param maskBits prefix length by which clients are grouped */
     public record Persistence(long timeoutNs, int maskBits) {}
 
-    /**
-     * {@code sorry_server}.
-     *
-     * @param inhibit it stays in the tables with weight 0 when not needed
-     */
+    /** The {@code sorry_server} setting. @param inhibit whether it stays in the tables with weight 0 while unused */
     public record SorryServer(
             IpAddress address,
             int port,
@@ -126,12 +105,7 @@ public record VirtualServer(
             boolean inhibit,
             SourcePosition position) {}
 
-    /**
-     * When there are enough real servers: at least {@code weight + hysteresis} to come up, less
-     * than {@code weight - hysteresis} to go down.
-     *
-     * @param weight sum of weights of live real servers
-     */
+    /** Quorum of real servers. It is gained at a total weight of at least {@code weight + hysteresis} and lost below {@code weight - hysteresis}. @param weight required total weight of the live real servers */
     public record Quorum(
             long weight, long hysteresis, @Nullable Script up, @Nullable Script down) {}
 }

@@ -4,15 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A whole checked keepalived configuration: what a reload swaps in at once. All names that one part
- * uses for another are known to exist.
- *
- * @param scripts the {@code vrrp_script} blocks
- * @param trackFiles the {@code track_file} blocks
- * @param trackProcesses the {@code vrrp_track_process} blocks
- * @param instances in file order
- */
+/** Complete, validated keepalived configuration, which a reload replaces as a unit. All references by name are valid. Immutable. @param scripts the {@code vrrp_script} blocks @param trackFiles the {@code track_file} blocks @param trackProcesses the {@code vrrp_track_process} blocks @param instances in file order */
 public record VrrpConfig(
         GlobalDefinitions global,
         List<TrackScript> scripts,
@@ -31,7 +23,7 @@ public record VrrpConfig(
         virtualServers = List.copyOf(virtualServers);
     }
 
-    /** The same without some {@code vrrp_script} blocks, which nobody tracks then. */
+    /** Returns a copy without the named {@code vrrp_script} blocks and the references to them. */
     public VrrpConfig withoutScripts(Set<String> names) {
         return new VrrpConfig(
                 global,
@@ -47,12 +39,12 @@ public record VrrpConfig(
                 virtualServers);
     }
 
-    /** The instance of that name. */
+    /** Returns the named instance, if it exists. */
     public Optional<Instance> instance(String name) {
         return instances.stream().filter(instance -> instance.name().equals(name)).findFirst();
     }
 
-    /** The group an instance belongs to; it belongs to one at most. */
+    /** Returns the sync group of an instance, if any. An instance belongs to at most one. */
     public Optional<SyncGroup> groupOf(String instance) {
         return syncGroups.stream().filter(group -> group.members().contains(instance)).findFirst();
     }

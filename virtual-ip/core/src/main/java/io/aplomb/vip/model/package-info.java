@@ -1,12 +1,4 @@
-/**
- * What a keepalived configuration means: virtual routers, what they watch, whom they tell, and the
- * virtual servers of the kernel; immutable and free of the language it was written in.
- *
- * <p>Everything inherited is resolved: an instance holds the value that counts for it, whether it
- * was written there or in {@code global_defs}. Durations are nanoseconds in {@code ...Ns}
- * components. A component is {@code @Nullable} when the configuration may leave it out and no
- * default value would say the same.
- */
+/** Immutable, syntax-independent model of a keepalived configuration: virtual routers, tracked items, notifications and virtual servers. <p>Inheritance is resolved: an instance holds its effective values, whether they were set in the instance or in {@code global_defs}. Durations are in nanoseconds, in components named {@code ...Ns}. A component is {@code @Nullable} if it is optional and no default value is equivalent to omitting it. */
 @NullMarked
 package io.aplomb.vip.model;
 

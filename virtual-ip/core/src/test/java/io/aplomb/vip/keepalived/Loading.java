@@ -10,19 +10,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Loads texts as tests need it. */
+/** Shortcuts for loading keepalived configurations in tests. */
 public final class Loading {
 
     public static final String FILE = "/etc/keepalived/keepalived.conf";
 
     private Loading() {}
 
-    /** On the machine lb1, with no other file. */
+    /** Loads a text for the host lb1, with no other files. */
     public static LoadResult load(String text) {
         return load(text, Map.of());
     }
 
-    /** On the machine lb1, with further files by path. */
+    /** Loads a text for the host lb1, with additional files by path. */
     public static LoadResult load(String text, Map<String, String> others) {
         Map<String, String> files = new HashMap<>(others);
         files.put(FILE, text);
@@ -30,7 +30,7 @@ public final class Loading {
                 FILE, new MemoryFiles(files), LoadOptions.forHost("lb1.example.org", 1));
     }
 
-    /** The model of a text without errors. */
+    /** Returns the model of a valid configuration. */
     public static VrrpConfig model(String text) {
         LoadResult result = load(text);
         VrrpConfig config = result.config();
@@ -40,7 +40,7 @@ public final class Loading {
         return config;
     }
 
-    /** An instance with the lines every one needs, and some more. */
+    /** Returns an instance block with the required lines plus the given ones. */
     public static String instance(String name, String lines) {
         return """
                 vrrp_instance %s {
@@ -53,12 +53,12 @@ public final class Loading {
                 .formatted(name, lines);
     }
 
-    /** The model of one instance with some lines. */
+    /** Returns the model of an instance with the given additional lines. */
     public static Instance instance(String lines) {
         return model(instance("VI_1", lines)).instances().getFirst();
     }
 
-    /** What was found of a severity, as {@code LINE: MESSAGE}. */
+    /** Returns the diagnostics of a severity as {@code LINE: MESSAGE}. */
     public static List<String> found(LoadResult result, Severity severity) {
         return result.diagnostics().stream()
                 .filter(diagnostic -> diagnostic.severity() == severity)

@@ -4,7 +4,7 @@ import io.aplomb.base.Bytes;
 import java.util.List;
 import java.util.Map;
 
-/** Files that exist only in the test, by path. */
+/** In-memory file system for tests, keyed by path. */
 public record MemoryFiles(Map<String, String> contents) implements KeepalivedFiles {
 
     @Override

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Builds virtual servers for tests: 10.0.0.1:80 with real servers 10.1.0.1:80 and up. */
+/** Builder of virtual servers for tests: 10.0.0.1:80 with real servers from 10.1.0.1:80 upwards. */
 public final class Servers {
     public static final SourcePosition HERE = new SourcePosition("k.conf", 3, 1);
 
@@ -167,7 +167,7 @@ public final class Servers {
                 HERE);
     }
 
-    /** A check every ten nanoseconds, a retry after three. */
+    /** Returns a timing with a 10 ns interval and a 3 ns retry delay. */
     public static Checker.Timing timing(int retries, boolean alpha) {
         return new Checker.Timing(10, retries, 3, 0, alpha, false);
     }

@@ -11,14 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * The files of this machine, for the reader of configurations.
- *
- * @param instead octets that count instead of those of a file, by its name
- */
+/** File system access for the keepalived.conf parser. @param instead content that replaces that of a file, by file name */
 public record KeepalivedDisk(Map<String, byte[]> instead) implements KeepalivedFiles {
 
-    /** As they are. */
+    /** Creates an instance without replacements. */
     public KeepalivedDisk() {
         this(Map.of());
     }

@@ -6,17 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Where {@code aplomb vrrp} logs: in the background to syslog, as keepalived does; in the
- * foreground, where a service manager or a person reads it, to standard error, unless {@code -S}
- * asks for syslog.
- *
- * @param console {@code -l}: to standard error, too
- * @param details {@code -D}: every step
- * @param facility {@code -S}, a number of syslog(3); empty for {@code daemon}
- * @param syslogRefused {@code -G}: not to syslog
- * @param socket {@code --syslog-socket}: where syslog listens
- */
+/** Logging options of {@code aplomb vrrp}. In the background it logs to syslog, as keepalived does. In the foreground it logs to standard error, unless {@code -S} selects syslog. @param console {@code -l}: also log to standard error @param details {@code -D}: log every step @param facility {@code -S}, as a syslog(3) number; empty for {@code daemon} @param syslogRefused {@code -G}: do not log to syslog @param socket {@code --syslog-socket}: the path of the syslog socket */
 record LogOptions(
         boolean console,
         boolean details,
@@ -26,7 +16,7 @@ record LogOptions(
 
     static final String TAG = "aplomb-vrrp";
 
-    /** What keepalived does without options. */
+    /** keepalived's defaults. */
     static final LogOptions USUAL =
             new LogOptions(false, false, OptionalInt.empty(), false, Syslog.USUAL_SOCKET);
 
@@ -50,7 +40,7 @@ record LogOptions(
         return new LogOptions(console, details, facility, syslogRefused, path);
     }
 
-    /** Has this process log that way from now on. */
+    /** Configures this process's logging. */
     void apply(boolean background) {
         Logging.use(syslog(background), onConsole(background), details);
     }
@@ -62,7 +52,7 @@ record LogOptions(
         return Optional.of(new Syslog(socket, facility.orElse(Syslog.DAEMON), TAG));
     }
 
-    /** In the background nobody reads it, but while the process starts. */
+    /** Returns whether to log to standard error, which a background process has only during startup. */
     boolean onConsole(boolean background) {
         return console || syslog(background).isEmpty();
     }

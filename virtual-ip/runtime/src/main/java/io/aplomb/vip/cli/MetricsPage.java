@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** {@code http://ADDRESS:PORT/metrics} for Prometheus. */
+/** HTTP server for Prometheus metrics at {@code http://ADDRESS:PORT/metrics}. */
 final class MetricsPage implements Closeable {
 
     private static final int BACKLOG = 16;
@@ -29,9 +29,10 @@ final class MetricsPage implements Closeable {
         this.threads = threads;
     }
 
-    /** Serves from now on. */
+    /** Starts the server. */
     static MetricsPage open(InetSocketAddress address, Reports reports) throws IOException {
-        // Read once, when the JDK's server is first loaded: a slow or idle client is cut off.
+        // These limits disconnect slow and idle clients. The JDK reads them once, when its server
+        // is first loaded.
         String limit = Integer.toString(LIMIT_S);
         System.setProperty("sun.net.httpserver.maxReqTime", limit);
         System.setProperty("sun.net.httpserver.maxRspTime", limit);

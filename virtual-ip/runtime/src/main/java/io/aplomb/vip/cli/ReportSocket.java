@@ -20,11 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Where {@code aplomb vrrp --show} asks the running process: a unix socket for its owner alone. One
- * line with the kind of report wanted, one answer, the end. Asked by one at a time; who is slow is
- * cut off.
- */
+/** Owner-only unix socket through which {@code aplomb vrrp --show} queries the running process. The client sends one line with the report type and reads the response until the socket closes. Clients are served one at a time, and slow ones are disconnected. */
 final class ReportSocket implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
@@ -46,11 +42,7 @@ final class ReportSocket implements Closeable {
         this.reports = reports;
     }
 
-    /**
-     * Opens it and answers from now on.
-     *
-     * @throws IOException when that is refused, or another process answers there
-     */
+    /** Opens the socket and starts serving. @throws IOException if it cannot be bound or another process is listening on it */
     static ReportSocket open(Path path, Reports reports) throws IOException {
         if (Files.exists(path)) {
             removeLeftover(path);
@@ -68,10 +60,10 @@ final class ReportSocket implements Closeable {
         return socket;
     }
 
-    /** A socket that a killed process left refuses connections. */
+    /** Removes a socket left by a killed process, which is recognized by refusing connections. */
     private static void removeLeftover(Path path) throws IOException {
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
-            throw new IOException(path + ": another process answers there; see --socket");
+            throw new IOException(path + ": another process is listening there; see --socket");
         } catch (java.net.ConnectException nobody) {
             Files.delete(path);
         }
@@ -85,7 +77,7 @@ final class ReportSocket implements Closeable {
                 answer(client);
                 boolean _ = end.cancel(false);
             } catch (ClosedChannelException ended) {
-                LOG.debug("a question was not answered to its end");
+                LOG.debug("a status request was aborted");
             } catch (IOException failure) {
                 LOG.warn("{}: {}", path, failure.getMessage());
             }
@@ -116,11 +108,11 @@ final class ReportSocket implements Closeable {
         try {
             client.close();
         } catch (IOException gone) {
-            LOG.debug("a client is gone: {}", gone.getMessage());
+            LOG.debug("cannot close a client connection: {}", gone.getMessage());
         }
     }
 
-    /** Asks the process that answers there. */
+    /** Requests a report from the process that listens on the socket. */
     static String ask(Path path, String kind) throws IOException {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             ByteBuffer question = StandardCharsets.UTF_8.encode(kind + "\n");

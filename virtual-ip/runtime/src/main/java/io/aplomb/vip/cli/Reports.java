@@ -16,23 +16,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.ZoneId;
 
-/** What a running process tells of itself, in all the forms it does. Safe for many threads. */
+/** Status reports of a running {@code aplomb vrrp} process in all formats. Thread-safe. */
 final class Reports {
 
     private final VrrpNode node;
     private final Layer4Node layer4;
     private final Path folder;
 
-    /**
-     * @param folder of the files that signals ask for
-     */
+    /** Creates the reports. @param folder the directory for the files that signals request */
     Reports(VrrpNode node, Layer4Node layer4, Path folder) {
         this.node = node;
         this.layer4 = layer4;
         this.folder = folder;
     }
 
-    /** A report of that kind; a sentence when there is no such kind. */
+    /** Returns a report of the given type, or the list of valid types if it is unknown. */
     String text(String kind) throws IOException {
         return switch (kind) {
             case "text" -> ReportText.text(node.report()) + Layer4Text.text(layer4.report());
@@ -43,10 +41,7 @@ final class Reports {
         };
     }
 
-    /**
-     * Writes {@code keepalived.data}, and {@code keepalived_check.data} where there are virtual
-     * servers; answers where the first is.
-     */
+    /** Writes {@code keepalived.data}, plus {@code keepalived_check.data} if there are virtual servers. Returns the path of the former. */
     Path writeData() throws IOException {
         NodeReport report = node.report();
         String instance = report.config().global().instanceName();
@@ -60,16 +55,12 @@ final class Reports {
         return write(name, KeepalivedData.text(report, ZoneId.systemDefault()));
     }
 
-    /** Writes {@code keepalived.stats}; answers where to. */
+    /** Writes {@code keepalived.stats} and returns its path. */
     Path writeStatistics() throws IOException {
         return write("keepalived.stats", KeepalivedStats.text(node.report()));
     }
 
-    /**
-     * In a folder where everybody may write, a file of that name may be somebody's link to another
-     * one. So a new file, for this user alone, takes its place as a whole; a link is replaced, not
-     * followed, and a reader never sees half a file.
-     */
+    /** Writes an owner-only temporary file and renames it. In a world-writable directory the target may be another user's symbolic link, which the rename replaces instead of following. Readers also never see a partial file. */
     private Path write(String name, String text) throws IOException {
         Path fresh = Files.createTempFile(folder, "keepalived", ".tmp");
         try {

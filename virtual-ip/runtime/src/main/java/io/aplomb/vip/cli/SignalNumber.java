@@ -2,7 +2,7 @@ package io.aplomb.vip.cli;
 
 import io.aplomb.vip.cli.VrrpArguments.UsageException;
 
-/** {@code --signum} of keepalived(8): the number of the signal that does something. Pure. */
+/** Implementation of {@code --signum} from keepalived(8), which maps a function name to its signal number. */
 final class SignalNumber {
 
     private SignalNumber() {}

@@ -13,29 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * keepalived's command line (keepalived(8)): short options may stand together ({@code -nlD}), a
- * value may be glued to its option or follow it.
- *
- * @param file {@code -f}
- * @param foreground {@code -n}: do not go into the background
- * @param log where and how much is logged
- * @param dump {@code -d}: print the configuration as it was understood
- * @param pidFiles {@code -p} first, then {@code -r}, keepalived's for its process of VRRP: here
- *     they have one and the same
- * @param check {@code -t}, {@code -c} of old: read the configuration, say what is wrong, end
- * @param configId {@code -i}: which {@code @id} lines count
- * @param show {@code --show}: print how the running process stands, end
- * @param json {@code --json}: with {@code show}, as JSON
- * @param socket {@code --socket}: where the running process is asked
- * @param metrics {@code --metrics ADDRESS:PORT}: where Prometheus may ask
- * @param watchedProxy {@code --watch-proxy}: the runtime socket of this machine's proxy, without
- *     which it shall not hold addresses
- * @param signal {@code --signum}: print the number of the signal that does this, end
- * @param lvsFallback {@code --lvs-fallback}: who serves a virtual server that the kernel cannot
- *     balance; this program's own option
- * @param language {@code --lang}: of advice, {@code en} or {@code fr}; this program's own option
- */
+/** Parsed keepalived command line (keepalived(8)). Short options may be bundled ({@code -nlD}), and a value may be attached to its option or follow it. @param file {@code -f} @param foreground {@code -n}: do not daemonize @param log the logging options @param dump {@code -d}: print the parsed configuration @param pidFiles {@code -p}, then {@code -r} (keepalived's VRRP child); both receive the same PID @param check {@code -t}, or the legacy {@code -c}: validate the configuration and exit @param configId {@code -i}: selects the {@code @id} lines @param show {@code --show}: print the status of the running process and exit @param json {@code --json}: with {@code show}, print JSON @param socket {@code --socket}: the status socket of the running process @param metrics {@code --metrics ADDRESS:PORT}: the listen address for Prometheus @param watchedProxy {@code --watch-proxy}: the runtime socket of the local proxy, which must be up for this machine to hold addresses @param signal {@code --signum}: print the number of the signal for this function and exit @param lvsFallback {@code --lvs-fallback}, an Aplomb extension: the policy for virtual servers that the kernel cannot balance @param language {@code --lang}, an Aplomb extension: the language of advice, {@code en} or {@code fr} */
 record VrrpArguments(
         Path file,
         boolean foreground,
@@ -60,25 +38,25 @@ record VrrpArguments(
     /** Options of keepalived that take a value and have no effect here. */
     private static final String VALUED_WITHOUT_EFFECT = "gF";
 
-    /** unix(7), without the zero at the end. */
+    /** Maximum path length from unix(7), excluding the terminating NUL. */
     private static final int MAX_SOCKET_PATH_BYTES = 107;
 
     private static final Path DEFAULT_SOCKET = Path.of("/run/aplomb-vrrp.sock");
 
-    /** Where the running process is asked: beside its pid file when that is named. */
+    /** Returns the path of the status socket, which defaults to a sibling of the PID file if there is one. */
     Path socketPath() {
         return socket.orElseGet(
                 () -> pidFiles.isEmpty() ? DEFAULT_SOCKET : beside(pidFiles.getFirst()));
     }
 
-    /** {@code x.pid} has {@code x.sock}. */
+    /** Maps {@code x.pid} to {@code x.sock}. */
     private static Path beside(Path pidFile) {
         String text = pidFile.toString();
         String stem = text.endsWith(".pid") ? text.substring(0, text.length() - 4) : text;
         return Path.of(stem + ".sock");
     }
 
-    /** What is wrong with the words. */
+    /** Thrown for an invalid command line. */
     static final class UsageException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -87,7 +65,7 @@ record VrrpArguments(
         }
     }
 
-    /** Reads the words after {@code aplomb vrrp}. */
+    /** Parses the arguments after {@code aplomb vrrp}. */
     static VrrpArguments parse(List<String> words) throws UsageException {
         Draft draft = new Draft(new ArrayDeque<>(words));
         while (!draft.words.isEmpty()) {
@@ -103,7 +81,7 @@ record VrrpArguments(
         return draft.arguments();
     }
 
-    /** What was read so far. */
+    /** Mutable state of the parser. */
     private static final class Draft {
         private final Deque<String> words;
         private Path file = DEFAULT_FILE;
@@ -137,7 +115,7 @@ record VrrpArguments(
             }
         }
 
-        /** Whether the rest of the word was its value. */
+        /** Parses a short option, and returns whether it consumed the rest of the argument as its value. */
         private boolean shortOption(char letter, String rest) throws UsageException {
             switch (letter) {
                 case 'n' -> foreground = true;
@@ -148,7 +126,7 @@ record VrrpArguments(
                 case 'd' -> dump = true;
                 case 'h' -> help = true;
                 case 'v' -> version = true;
-                // Only VRRP runs here, in one process: nothing to choose.
+                // Aplomb always runs as one process, so these options have no effect.
                 case 'P', 'm', 'x' -> {}
                 case 'f' -> file = Path.of(value("-f", rest));
                 case 'p' -> pidFiles.addFirst(Path.of(value("-p", rest)));
@@ -233,7 +211,7 @@ record VrrpArguments(
         private static Path socket(String text) throws UsageException {
             if (text.getBytes(StandardCharsets.UTF_8).length > MAX_SOCKET_PATH_BYTES) {
                 throw new UsageException(
-                        "--syslog-socket takes at most " + MAX_SOCKET_PATH_BYTES + " octets");
+                        "--syslog-socket takes at most " + MAX_SOCKET_PATH_BYTES + " bytes");
             }
             return Path.of(text);
         }

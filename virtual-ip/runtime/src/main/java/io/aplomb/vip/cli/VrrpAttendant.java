@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The virtual IPs at their desk. */
+/** Adapter that exposes the virtual IPs on the process's control socket. */
 final class VrrpAttendant implements Attendant {
 
     private final VrrpNode node;
@@ -56,18 +56,19 @@ final class VrrpAttendant implements Attendant {
             case NOBODY ->
                     new Outcome(
                             false,
-                            "nobody took %s within %d ms, so it is back here: is another machine's"
+                            ("no other machine took %s within %d ms, so it is back here: is"
+ + " another machine's")
                                             .formatted(name, tookMs)
                                     + " aplomb vrrp or keepalived running, and not in FAULT?");
             case FAULT ->
                     new Outcome(
                             true,
-                            "%s was given up, and cannot come back here: see aplomb vrrp --show"
+                            "%s was released and cannot return to this machine: see aplomb vrrp --show"
                                     .formatted(name));
             case UNKNOWN ->
                     new Outcome(
                             true,
-                            "%s was given up; nobody has told yet that he has it".formatted(name));
+                            "%s was released; no other machine has announced it yet".formatted(name));
         };
     }
 

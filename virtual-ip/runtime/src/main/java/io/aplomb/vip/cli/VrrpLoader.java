@@ -22,37 +22,29 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 
-/** Reads the configuration: at the start, for a check, and again at each reload. */
+/** Loader for keepalived.conf, used at startup, for validation and on each reload. */
 final class VrrpLoader {
 
     private final VrrpArguments arguments;
     private final boolean french;
 
-    /**
-     * @param french whether advice is given in French; what is wrong is said in English
-     */
+    /** Creates a loader. @param french whether advice is in French; errors are always in English */
     VrrpLoader(VrrpArguments arguments, boolean french) {
         this.arguments = arguments;
         this.french = french;
     }
 
-    /**
-     * What was read.
-     *
-     * @param config empty when it has errors or asks for what the kernel cannot do
-     * @param layer4 who serves its virtual servers
-     * @param findings lines for people, in order
-     */
+    /** Result of loading. @param config empty if it has errors or requires something that the kernel cannot do @param layer4 the implementations of its virtual servers @param findings the formatted diagnostics, in order */
     record Loaded(Optional<VrrpConfig> config, Layer4Plan layer4, List<Finding> findings) {
         Loaded {
             findings = List.copyOf(findings);
         }
     }
 
-    /** One of them. */
+    /** Formatted diagnostic. */
     record Finding(Severity severity, String text) {
 
-        /** For those who are not at a terminal. */
+        /** Logs the diagnostic at the level that matches its severity. */
         void log(Logger log) {
             switch (severity) {
                 case ERROR -> log.error("{}", text);
@@ -66,7 +58,7 @@ final class VrrpLoader {
         return load(new KeepalivedDisk());
     }
 
-    /** The same with other octets in one of the files. */
+    /** Loads the configuration with the content of one file replaced. */
     Loaded load(Path file, byte[] octets) {
         String name =
                 arguments.file().toAbsolutePath().equals(file)
@@ -106,7 +98,7 @@ final class VrrpLoader {
         return new Loaded(Optional.of(usable), layer4, findings);
     }
 
-    /** The kernel is asked only if there is something for it. */
+    /** Plans the virtual servers, probing the kernel only if there are any. */
     private Layer4Plan layer4(VrrpConfig config) {
         return config.virtualServers().isEmpty()
                 ? Layer4Plan.NOTHING

@@ -25,10 +25,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One run of {@code aplomb vrrp}, from its words to its exit code: 0 for a check that found the
- * configuration valid and for every orderly end, 1 for everything else. Blocks the calling thread.
- */
+/** The command {@code aplomb vrrp}. Blocks the calling thread. Exits with 0 after a successful check or an orderly shutdown, and with 1 otherwise. */
 public final class VrrpRun {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
@@ -41,9 +38,7 @@ public final class VrrpRun {
     private final PrintStream out;
     private final PrintStream err;
 
-    /**
-     * @param signals takes over the signals of the process, called once, before anything is opened
-     */
+    /** Creates the command. @param signals installs the process's signal handlers; called once, before anything is opened */
     public VrrpRun(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
@@ -57,7 +52,7 @@ public final class VrrpRun {
         this.err = err;
     }
 
-    /** Does what the words after {@code aplomb vrrp} say. */
+    /** Runs the command with the arguments after {@code aplomb vrrp} and returns the exit code. */
     public int run(List<String> words) {
         try {
             VrrpArguments arguments = VrrpArguments.parse(words);
@@ -99,7 +94,8 @@ public final class VrrpRun {
                 new VrrpLoader(
                         arguments, SpokenLanguage.isFrench(arguments.language(), environment));
         VrrpLoader.Loaded loaded = loader.load();
-        // The process that was started by hand has told the terminal before its child told syslog.
+        // The parent has already printed the diagnostics to the terminal, so a daemonized child
+        // logs them.
         loaded.findings()
                 .forEach(
                         child.isPresent()
@@ -124,7 +120,7 @@ public final class VrrpRun {
         return serve(loaded, loader, arguments, child);
     }
 
-    /** What this process may not do, in words that help; empty when it may do all. */
+    /** Returns a message about missing capabilities, or empty if the process has all it needs. */
     private static Optional<String> lacking() {
         try {
             List<Capability> missing =
@@ -136,7 +132,7 @@ public final class VrrpRun {
                     "a virtual IP needs %s: run as root, or with AmbientCapabilities=%s in the unit"
                             .formatted(words(missing, " and "), words(missing, " ")));
         } catch (IOException unreadable) {
-            return Optional.of("cannot tell this process's rights: " + unreadable.getMessage());
+            return Optional.of("cannot determine this process's capabilities: " + unreadable.getMessage());
         }
     }
 
@@ -168,7 +164,8 @@ public final class VrrpRun {
             Optional<Daemon.Child> child) {
         ProcessSignals requests = signals.get();
         VrrpConfig config = loaded.config().orElseThrow();
-        // Who balances is there before the addresses come, and until they have gone.
+        // Start the virtual servers before the addresses are added, and stop them after the
+        // addresses are removed.
         try (EventJournal events = EventJournal.open(environment, "vrrp");
                 Layer4Node layer4 =
                         Layer4Node.start(config, loaded.layer4(), proxyFallback.get(), events);
@@ -205,12 +202,12 @@ public final class VrrpRun {
         }
     }
 
-    /** Where keepalived writes its files, too. */
+    /** Returns the directory for dump files, the same one that keepalived uses. */
     private Path temporaryFolder() {
         return Path.of(environment.getOrDefault("TMPDIR", "/tmp"));
     }
 
-    /** Without it nobody can ask, which is no reason not to run. */
+    /** Opens the status socket. A failure only disables {@code --show} and is not fatal. */
     private static Closeable openSocket(VrrpArguments arguments, Reports reports) {
         try {
             return ReportSocket.open(arguments.socketPath(), reports);

@@ -18,14 +18,12 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The running virtual IPs and virtual servers, and what signals ask of them, one request at a time.
- */
+/** Controller that applies signal and reload requests to the running virtual IPs and virtual servers, one at a time. */
 final class VrrpSteering {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.vrrp");
 
-    /** Watched scripts may be slow to end. */
+    /** Reload timeout, which allows for tracking scripts that are slow to stop. */
     private static final int RELOAD_S = 25;
 
     private final VrrpNode node;
@@ -34,7 +32,7 @@ final class VrrpSteering {
     private final ProcessSignals requests;
     private final Reports reports;
 
-    /** Those who asked for a reload and wait for what comes of it. */
+    /** Callers that are waiting for the result of a reload. */
     private final Queue<CompletableFuture<Outcome>> waiting = new ConcurrentLinkedQueue<>();
 
     VrrpSteering(
@@ -50,7 +48,7 @@ final class VrrpSteering {
         this.reports = reports;
     }
 
-    /** Blocks until the end; whether somebody asked for it, or else a fault brought it. */
+    /** Handles requests until shutdown. Returns true if shutdown was requested and false if a failure caused it. */
     boolean untilEnd() throws InterruptedException {
         while (true) {
             switch (requests.take()) {
@@ -63,13 +61,13 @@ final class VrrpSteering {
                 case RELOAD -> reload();
                 case WRITE_DATA -> write(reports::writeData);
                 case WRITE_STATISTICS -> write(reports::writeStatistics);
-                // What no signal asks of virtual IPs.
+                // These requests do not apply to virtual IPs.
                 case DRAIN, PAUSE, RESUME -> {}
             }
         }
     }
 
-    /** Something that writes a file and answers where. */
+    /** Action that writes a file and returns its path. */
     private interface Writing {
         Path write() throws IOException;
     }
@@ -78,15 +76,11 @@ final class VrrpSteering {
         try {
             LOG.info("{} written", writing.write());
         } catch (IOException refused) {
-            LOG.error("cannot write what the signal asks for: {}", refused.toString());
+            LOG.error("cannot write the requested dump file: {}", refused.toString());
         }
     }
 
-    /**
-     * A reload as by a signal, and what came of it. From any thread but the one that steers.
-     *
-     * @throws IOException when it takes too long
-     */
+    /** Requests a reload, as a signal does, and waits for the result. Must not be called on the controller's thread. @throws IOException if it times out */
     Outcome reloadFor() throws IOException {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         waiting.add(outcome);
@@ -94,10 +88,10 @@ final class VrrpSteering {
         try {
             return outcome.get(RELOAD_S, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException late) {
-            throw new IOException("the configuration is still being taken up", late);
+            throw new IOException("the reload is still in progress", late);
         } catch (InterruptedException gone) {
             Thread.currentThread().interrupt();
-            throw new IOException("nobody waits any more", gone);
+            throw new IOException("interrupted while waiting for the reload", gone);
         }
     }
 
@@ -110,7 +104,7 @@ final class VrrpSteering {
         asked.forEach(each -> each.complete(outcome));
     }
 
-    /** What a reload would say to other octets in a file. Any thread. */
+    /** Validates the configuration with the content of one file replaced. Thread-safe. */
     Outcome check(Path file, byte[] octets) {
         VrrpLoader.Loaded loaded = loader.load(file, octets);
         return new Outcome(loaded.config().isPresent(), findings(loaded));
@@ -122,7 +116,7 @@ final class VrrpSteering {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** All or nothing: one error anywhere, and everything stays as it is. */
+    /** Reloads the configuration. Any validation error leaves the running configuration unchanged. */
     private Outcome reloaded() {
         VrrpLoader.Loaded loaded = loader.load();
         loaded.findings().forEach(finding -> finding.log(LOG));
@@ -138,8 +132,8 @@ final class VrrpSteering {
             return new Outcome(
                     true, findings.isEmpty() ? "the configuration is in force" : findings);
         } catch (IOException refused) {
-            LOG.error("new configuration not taken: {}", refused.getMessage());
-            return new Outcome(false, "not taken: " + refused.getMessage());
+            LOG.error("cannot apply the new configuration: {}", refused.getMessage());
+            return new Outcome(false, "not applied: " + refused.getMessage());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** {@code aplomb vrrp}: keepalived's command line and the life of its process. */
+/** The {@code aplomb vrrp} command: keepalived's command line and the process lifecycle. */
 @NullMarked
 package io.aplomb.vip.cli;
 

@@ -17,18 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends e-mail to the administrator, one after the other on a thread of its own, so that nobody
- * waits for a mail server. For any thread.
- *
- * <p>A server that does not answer is tried again, which keepalived does not do: the network is
- * seldom at its best when there is news. Meanwhile letters wait, up to a limit.
- */
+/** Queue that sends e-mail to the administrator on its own thread, so that callers never wait for the mail server. Thread-safe. <p>Unlike keepalived, it retries failed deliveries, because the network is often impaired when there is something to report. Further messages wait in a bounded queue meanwhile. */
 public final class Mailer implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Mailer.class);
 
-    /** More news than this means that the news is no longer true. */
+    /** Queue limit. A longer backlog would be out of date. */
     private static final int MOST_WAITING = 100;
 
     private static final List<Duration> USUAL_PAUSES =
@@ -36,7 +30,7 @@ public final class Mailer implements Closeable {
 
     private static final Duration USUAL_LAST_PATIENCE = Duration.ofSeconds(3);
 
-    /** An empty one is the last. */
+    /** An empty element marks the end of the queue. */
     private final BlockingQueue<Optional<Order>> orders = new LinkedBlockingQueue<>(MOST_WAITING);
 
     private final List<Duration> pauses;
@@ -45,20 +39,15 @@ public final class Mailer implements Closeable {
     private volatile @Nullable Outbox outbox;
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    /** Something to send, and by whom. */
+    /** Message with the outbox through which to send it. */
     private record Order(Outbox outbox, Letter letter) {}
 
-    /** Begins; sends nothing while the configuration names no server or nobody to write to. */
+    /** Starts the mailer. It sends nothing while no server or no recipient is configured. */
     public Mailer(GlobalDefinitions global) {
         this(global, USUAL_PAUSES, USUAL_LAST_PATIENCE);
     }
 
-    /**
-     * As told.
-     *
-     * @param pauses before each further try
-     * @param lastPatience how long what waits may take at the end
-     */
+    /** Starts the mailer with custom timing. @param pauses the delay before each retry @param lastPatience how long {@link #close} waits for queued messages */
     Mailer(GlobalDefinitions global, List<Duration> pauses, Duration lastPatience) {
         this.pauses = List.copyOf(pauses);
         this.lastPatience = lastPatience;
@@ -74,18 +63,18 @@ public final class Mailer implements Closeable {
                 : new Outbox(server, mail, global.routerId());
     }
 
-    /** Sends what comes from now on by another configuration. */
+    /** Applies a new configuration to subsequent messages. */
     public void become(GlobalDefinitions global) {
         outbox = outbox(global);
     }
 
-    /** Has a letter sent; drops it, with a word in the log, when that cannot be. */
+    /** Queues a message, or drops it with a warning if that is impossible. */
     public void send(Letter letter) {
         Outbox by = outbox;
         if (by == null) {
             LOG.warn("no smtp_server or no notification_email; not sent: {}", letter.subject());
         } else if (isClosing() || !orders.offer(Optional.of(new Order(by, letter)))) {
-            LOG.warn("{} letters wait; not sent: {}", orders.size(), letter.subject());
+            LOG.warn("{} e-mails are queued; not sent: {}", orders.size(), letter.subject());
         }
     }
 
@@ -97,7 +86,7 @@ public final class Mailer implements Closeable {
                 order = orders.take();
             }
         } catch (InterruptedException asked) {
-            LOG.debug("mail: ended, {} letters were waiting", orders.size());
+            LOG.debug("mailer stopped with {} e-mails queued", orders.size());
         }
     }
 
@@ -110,7 +99,7 @@ public final class Mailer implements Closeable {
                 return;
             } catch (MessagingException failure) {
                 LOG.warn(
-                        "e-mail by {}: {}; {}: {}",
+                        "e-mail via {}: {}; {}: {}",
                         order.outbox().server(),
                         Post.reason(failure),
                         last ? "not sent" : "trying again",
@@ -119,7 +108,7 @@ public final class Mailer implements Closeable {
             if (last) {
                 return;
             }
-            // The end does not wait for a pause: it wants a last try at once.
+            // Closing cuts the delay short and triggers one final attempt.
             boolean _ = closing.await(pauses.get(tries).toNanos(), TimeUnit.NANOSECONDS);
         }
     }
@@ -128,13 +117,13 @@ public final class Mailer implements Closeable {
         return closing.getCount() == 0;
     }
 
-    /** Sends what waits, for a short time; what does not go then is dropped. */
+    /** Sends queued messages for a limited time and drops the rest. */
     @Override
     public void close() {
         closing.countDown();
         try {
             if (!orders.offer(Optional.empty()) || !thread.join(lastPatience)) {
-                LOG.warn("e-mail was not sent before the end");
+                LOG.warn("queued e-mail was not sent before shutdown");
                 thread.interrupt();
                 boolean _ = thread.join(lastPatience);
             }

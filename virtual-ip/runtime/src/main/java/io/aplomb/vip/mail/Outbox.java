@@ -9,18 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The way to the mail server of a configuration. Not for several threads at once. */
+/** Sender for the SMTP server and recipients of one configuration. Not thread-safe. */
 final class Outbox {
 
     private final String machine;
     private final List<String> recipients;
     private final MailRoute route;
 
-    /**
-     * Nothing is looked up or connected yet.
-     *
-     * @param machine the name that subjects begin with
-     */
+    /** Creates the outbox without resolving or connecting. @param machine the name that prefixes each subject */
     Outbox(String server, Mail mail, String machine) {
         this.machine = machine;
         this.recipients = mail.recipients();
@@ -40,11 +36,7 @@ final class Outbox {
         return route.host();
     }
 
-    /**
-     * Sends a letter, and waits until the server has taken it.
-     *
-     * @throws MessagingException when it has taken it for nobody
-     */
+    /** Sends a message and waits until the server accepts it. @throws MessagingException if it is accepted for no recipient */
     void send(Letter letter) throws MessagingException {
         Post.send(
                 route,

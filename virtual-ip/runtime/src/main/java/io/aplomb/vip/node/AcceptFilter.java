@@ -16,14 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps packets from virtual addresses that a Master holds and does not own: {@code no_accept} (RFC
- * 9568 section 6.1, Accept_Mode). All are in one table of nf_tables, written anew at each change in
- * one step that no packet can slip through. The table belongs to this process: the kernel removes
- * it with the process.
- *
- * <p>For one thread. Needs CAP_NET_ADMIN.
- */
+/** Packet filter that implements {@code no_accept} for virtual addresses that a Master holds but does not own (Accept_Mode, RFC 9568 section 6.1). All addresses are in one nftables table, which is replaced atomically on each change. This process owns the table, so the kernel removes it when the process exits. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
 final class AcceptFilter implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AcceptFilter.class);
@@ -33,17 +26,12 @@ final class AcceptFilter implements Closeable {
     private @Nullable NfTables tables;
     private boolean there;
 
-    /** Of a table that is made when it is needed. */
+    /** Creates the filter. The table is created only when needed. */
     AcceptFilter(String table) {
         this.table = table;
     }
 
-    /**
-     * Finds out whether it can work, and removes what a predecessor left.
-     *
-     * @throws SystemCallException EPROTONOSUPPORT, EOPNOTSUPP where the kernel has no nf_tables;
-     *     EPERM when the table belongs to another process
-     */
+    /** Verifies kernel support and removes a predecessor's table. @throws SystemCallException with EPROTONOSUPPORT or EOPNOTSUPP if the kernel lacks nf_tables, or EPERM if another process owns the table */
     void prepare() throws SystemCallException {
         open().apply(new Batch().removeTable(Family.INET, table));
         there = false;
@@ -51,7 +39,7 @@ final class AcceptFilter implements Closeable {
         write(Set.of());
     }
 
-    /** From now on these addresses of the owner take no packets, and no others of it. */
+    /** Replaces the set of blocked addresses for one owner. */
     void set(String owner, List<Refused> refused) {
         List<Refused> before = byOwner.getOrDefault(owner, List.of());
         if (before.equals(refused)) {
@@ -110,7 +98,7 @@ final class AcceptFilter implements Closeable {
         return batch;
     }
 
-    /** Lets all packets through again. */
+    /** Removes the filter. */
     @Override
     public void close() {
         NfTables open = tables;

@@ -23,20 +23,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * The packet filter of {@code no_accept}: packets to virtual addresses are dropped, and those from
- * them, but for neighbour solicitations and advertisements (RFC 9568 section 6.4.3). The same rules
- * as keepalived's, in one table for both families. Pure.
- *
- * <p>A link-local address is one only together with its interface.
- */
+/** Builder of the nftables rules for {@code no_accept}. They drop packets to and from the virtual addresses, except neighbour solicitations and advertisements (RFC 9568 section 6.4.3). The rules match keepalived's, but use one table for both families. <p>A link-local address is matched together with its interface. */
 final class AcceptRules {
 
     private static final String V4 = "addresses_v4";
     private static final String V6 = "addresses_v6";
     private static final String LINK_LOCAL = "addresses_link_local";
 
-    /** Before the usual filters, as in keepalived. */
+    /** Runs before the standard filter chains, as in keepalived. */
     private static final int PRIORITY = -1;
 
     private static final Register FIRST = new Register(0);
@@ -58,7 +52,7 @@ final class AcceptRules {
 
     private AcceptRules() {}
 
-    /** An address that takes no packets, and the interface it is on. */
+    /** Blocked address with its interface. */
     record Refused(IpAddress address, int linkIndex) {
 
         private boolean isLinkLocal() {
@@ -66,7 +60,7 @@ final class AcceptRules {
         }
     }
 
-    /** Fills an empty table. */
+    /** Populates an empty table. */
     static void fill(Batch batch, String table, Collection<Refused> refused) {
         addSet(batch, table, SetSpec.of(V4, SetSpec.Type.IPV4), elements(refused, V4));
         addSet(batch, table, SetSpec.of(V6, SetSpec.Type.IPV6), elements(refused, V6));

@@ -6,7 +6,7 @@ import io.aplomb.vip.model.VirtualAddress;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What the configuration says of a virtual address, in the kernel's words. Pure. */
+/** Conversion of a configured virtual address to netlink address options. */
 final class AddressPlan {
 
     private AddressPlan() {}

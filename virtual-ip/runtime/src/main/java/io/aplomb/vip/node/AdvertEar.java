@@ -23,10 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Hears for a while which virtual routers others have on the networks of a configuration, whatever
- * their numbers, and how the instances here would take it. IPv4 only. Needs CAP_NET_RAW.
- */
+/** Sniffer that listens for a limited time for adverts with any VRID on a configuration's interfaces, and reports whether the local instances would accept them. IPv4 only. Requires CAP_NET_RAW. */
 public final class AdvertEar {
     private static final int AF_INET = 2;
     private static final int SOL_SOCKET = 1;
@@ -39,7 +36,7 @@ public final class AdvertEar {
     private static final int PRIORITY_OFFSET = 2;
     private static final int IPV4_BYTES = 4;
 
-    /** More machines than this on one network have something to say within some seconds. */
+    /** Maximum number of packets to process, far more than a normal network carries in a few seconds. */
     private static final int MAX_ADVERTS = 1000;
 
     private final String interfaceName;
@@ -50,12 +47,7 @@ public final class AdvertEar {
         this.socket = socket;
     }
 
-    /**
-     * What was heard from another machine, each sender and router once.
-     *
-     * @param trouble why the instance here with its number throws it away; empty where it counts or
-     *     there is no such instance
-     */
+    /** Advert observed from another machine, reported once per sender and VRID. @param trouble the reason why the local instance with this VRID would discard it; empty if it would accept it or no such instance exists */
     public record Heard(
             String interfaceName,
             IpAddress source,
@@ -63,13 +55,12 @@ public final class AdvertEar {
             int priority,
             List<IpAddress> addresses,
             String trouble) {
-        /** Keeps a copy. */
         public Heard {
             addresses = List.copyOf(addresses);
         }
     }
 
-    /** Listens for as long as is said. */
+    /** Listens for the given duration and returns the observed adverts. */
     public static List<Heard> listen(VrrpConfig config, Duration time)
             throws SystemCallException, SocketException {
         List<AdvertEar> ears = new ArrayList<>();

@@ -4,17 +4,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.linux.SocketAddresses;
 import java.util.List;
 
-/**
- * The way the adverts of one virtual router take.
- *
- * @param device the interface's name
- * @param linkIndex its number
- * @param source this machine's address on it
- * @param borrowed whether the source is an address of another interface of this machine: one with a
- *     virtual MAC address has none before its router is Master
- * @param group where adverts go when there are no peers: 224.0.0.18, ff02::12
- * @param peers the other machines, when multicast is not wanted
- */
+/** Interface, source and destinations for the adverts of one virtual router. @param device the interface name @param linkIndex the interface index @param source this machine's source address @param borrowed whether the source belongs to another local interface, because a virtual MAC interface has no address until its router is Master @param group the multicast destination if there are no peers, such as 224.0.0.18 or ff02::12 @param peers the unicast peers, or empty for multicast */
 record AdvertPath(
         String device,
         int linkIndex,
@@ -39,12 +29,12 @@ record AdvertPath(
         return v6() ? SocketAddresses.AF_INET6 : SocketAddresses.AF_INET;
     }
 
-    /** The interface of a link-local source, else 0. */
+    /** Returns the interface index for a link-local source, otherwise 0. */
     int scope() {
         return v6() && (source.high() & LINK_LOCAL_MASK) == LINK_LOCAL ? linkIndex : 0;
     }
 
-    /** Where adverts go: the group, or each peer. */
+    /** Returns the multicast group or the unicast peers. */
     List<IpAddress> destinations() {
         return peers.isEmpty() ? List.of(group) : peers;
     }

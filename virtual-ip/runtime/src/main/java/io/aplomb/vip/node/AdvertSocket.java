@@ -14,20 +14,13 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Adverts of one virtual router in and out: IP protocol 112 on one interface, TTL 255, to the
- * multicast group or to named peers (RFC 9568 section 5.1). The kernel lets through only what bears
- * the router's number.
- *
- * <p>Two sockets: one bound to the source address sends and hears nothing; one that belongs to the
- * group hears. For one thread. Needs CAP_NET_RAW.
- */
+/** Raw sockets that send and receive the adverts of one virtual router: IP protocol 112 on one interface with TTL 255, by multicast or unicast (RFC 9568 section 5.1). A kernel filter passes only the router's VRID. <p>The sending socket is bound to the source address and receives nothing; the receiving socket joins the group. Not thread-safe. Requires CAP_NET_RAW. */
 final class AdvertSocket implements Closeable {
 
     static final int PROTOCOL_VRRP = 112;
     private static final int TTL = 255;
 
-    /** Internetwork control, as routers mark what they say to each other (RFC 791 section 3.1). */
+    /** Internetwork control precedence, used for traffic between routers (RFC 791 section 3.1). */
     private static final int TOS_CONTROL = 0xc0;
 
     private static final int VRID_OFFSET = 1;
@@ -72,20 +65,10 @@ final class AdvertSocket implements Closeable {
         this.speaking = speaking;
     }
 
-    /**
-     * An advert that came.
-     *
-     * @param payload the VRRP message
-     * @param ttl the TTL or hop limit it arrived with; -1 when the kernel did not tell
-     */
+    /** Received advert packet. @param payload the VRRP message @param ttl the TTL or hop limit on arrival, or -1 if the kernel did not report it */
     record Heard(byte[] payload, IpAddress source, IpAddress destination, int ttl) {}
 
-    /**
-     * Opens both.
-     *
-     * @throws SystemCallException EPERM without CAP_NET_RAW; EADDRNOTAVAIL when the source address
-     *     is not this machine's and not borrowed
-     */
+    /** Opens both sockets. @throws SystemCallException with EPERM if CAP_NET_RAW is missing, or EADDRNOTAVAIL if the source address is neither local nor borrowed */
     static AdvertSocket open(AdvertPath path) throws SystemCallException {
         RawSocket hearing = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
         try {
@@ -97,14 +80,15 @@ final class AdvertSocket implements Closeable {
         }
     }
 
-    /** A socket that sends adverts and hears nothing. */
+    /** Opens a send-only socket. */
     private static RawSocket speaker(AdvertPath path) throws SystemCallException {
         RawSocket speaking = RawSocket.open(path.family(), RawSocket.SOCK_RAW, PROTOCOL_VRRP);
         try {
             speaking.filter(BpfProgram.nothing());
             speaking.option(SOL_SOCKET, SO_PRIORITY, TC_PRIO_CONTROL);
             if (path.v6() && path.borrowed()) {
-                // keepalived gives both interfaces that address, and then both answer for it.
+                // keepalived instead assigns the address to both interfaces, which then both
+                // answer for it.
                 speaking.option(IPPROTO_IPV6, IPV6_FREEBIND, 1);
             }
             speaking.bind(SocketAddresses.inet(path.source(), path.scope()));
@@ -128,7 +112,7 @@ final class AdvertSocket implements Closeable {
         }
     }
 
-    /** A socket that sends all that is written to it to one destination. */
+    /** Opens a send-only socket that is connected to one destination. */
     static RawSocket speakerTo(AdvertPath path, IpAddress destination) throws SystemCallException {
         RawSocket speaking = speaker(path);
         try {
@@ -163,7 +147,7 @@ final class AdvertSocket implements Closeable {
         }
     }
 
-    /** {@code struct ipv6_mreq}. */
+    /** Encodes {@code struct ipv6_mreq}. */
     private static byte[] membershipV6(AdvertPath path) {
         byte[] membership = new byte[IPV6_MREQ_BYTES];
         ByteBuffer.wrap(membership)
@@ -173,7 +157,7 @@ final class AdvertSocket implements Closeable {
         return membership;
     }
 
-    /** {@code struct ip_mreqn}. */
+    /** Encodes {@code struct ip_mreqn}. */
     private static byte[] membershipV4(AdvertPath path) {
         byte[] membership = new byte[IP_MREQN_BYTES];
         ByteBuffer.wrap(membership)
@@ -184,12 +168,12 @@ final class AdvertSocket implements Closeable {
         return membership;
     }
 
-    /** The descriptor to wait on. */
+    /** Returns the descriptor to poll. */
     int fd() {
         return hearing.fd();
     }
 
-    /** Sends an advert; its checksum is that of this destination. */
+    /** Sends an advert, whose checksum must have been computed for this destination. */
     void send(byte[] advert, IpAddress destination) throws SystemCallException {
         speaking.send(advert, socketAddress(path, destination));
     }
@@ -207,12 +191,12 @@ final class AdvertSocket implements Closeable {
         return path;
     }
 
-    /** The next advert that waits, if any. */
+    /** Returns the next pending packet, if any. */
     Optional<Heard> receive() throws SystemCallException {
         return hearing.receive().map(path.v6() ? AdvertSocket::heardV6 : AdvertSocket::heardV4);
     }
 
-    /** Raw IPv4 sockets give the IP header, too (raw(7)). */
+    /** Strips the IP header, which raw IPv4 sockets include (raw(7)). */
     private static Heard heardV4(Datagram datagram) {
         byte[] packet = datagram.bytes();
         int headerBytes = (packet[0] & 0x0f) * 4;

@@ -8,11 +8,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs one {@code vrrp_script} again and again, on a virtual thread of its own, until it is
- * interrupted. A run that takes too long is killed and counts as failed; the next one starts a
- * whole interval after the last one started, or at once when that is past.
- */
+/** Loop that runs one {@code vrrp_script} periodically on its own virtual thread until interrupted. A run that exceeds its timeout is killed and counts as failed. Each run starts one interval after the start of the previous one, or immediately if that time has passed. */
 final class CheckScript implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckScript.class);
@@ -22,13 +18,7 @@ final class CheckScript implements Runnable {
     private final RiseFall result;
     private final Consumer<TrackStatus> listener;
 
-    /**
-     * Makes one that does not run yet.
-     *
-     * @param known what an earlier check of that name found, which counts until this one knows
-     *     better; {@link TrackStatus#UNKNOWN} for none
-     * @param listener told of every change, on the thread of this check
-     */
+    /** Creates the loop without starting it. @param known the script's status before a reload, which applies until results change it, or {@link TrackStatus#UNKNOWN} @param listener notified of each change on this check's thread */
     CheckScript(
             TrackScript script,
             ScriptRunner runner,

@@ -30,15 +30,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Does what the state machines ask for. What the kernel refuses is logged and not repeated. On the
- * thread of the {@link VrrpNode}.
- */
+/** Executor of the effects that the VRRP state machines return. Kernel errors are logged and not retried. Confined to the thread of the {@link VrrpNode}. */
 final class Effects implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 
-    /** Below this a machine that is only busy would lose its addresses. */
+    /** With a shorter address lifetime, a machine that is merely busy would lose its addresses. */
     private static final long SHORTEST_LIFETIME_S = 3;
 
     private final Holdings holdings;
@@ -55,7 +52,7 @@ final class Effects implements Closeable {
         this.news = news;
     }
 
-    /** The machine's interfaces are these now. */
+    /** Updates the cached list of interfaces. */
     void look(List<Link> now) {
         links.clear();
         now.forEach(link -> links.put(link.name(), link));
@@ -72,7 +69,7 @@ final class Effects implements Closeable {
                 routes(router);
             }
             case Effect.RemoveAddresses(var addresses) -> {
-                // At its start a router that is Master at once clears up first, too.
+                // A router that becomes Master at startup also removes stale addresses first.
                 if (router.router().state() != State.MASTER) {
                     routes(router);
                 }
@@ -85,7 +82,7 @@ final class Effects implements Closeable {
                     addresses.forEach(address -> announce(router, address, repeat));
             // The socket joins its group when it is opened.
             case Effect.JoinGroup _, Effect.LeaveGroup _ -> {}
-            // Timers are asked for: VirtualRouter.nextTimerNs.
+            // The node polls VirtualRouter.nextTimerNs instead.
             case Effect.SetTimer _, Effect.CancelTimer _ -> {}
             case Effect.Notify(State from, State to, int priority) -> {
                 news.entered(router, from, to);
@@ -125,7 +122,7 @@ final class Effects implements Closeable {
         }
     }
 
-    /** Has the routes of a Master, and of nobody else: set after the addresses, removed before. */
+    /** Installs the router's routes if it is Master, and removes them otherwise. Routes are added after the addresses and removed before them. */
     void routes(LiveRouter router) {
         boolean master = router.router().state() == State.MASTER;
         holdings.routes()
@@ -161,7 +158,7 @@ final class Effects implements Closeable {
         };
     }
 
-    /** It is no longer in the configuration. */
+    /** Reports a router that a reload removed. */
     void deleted(LiveRouter router, State from, int priority) {
         LOG.info("{}: deleted, was {}", router.name(), from);
         notifier.deleted(
@@ -176,7 +173,7 @@ final class Effects implements Closeable {
         notifier.deleted(Notifier.Subject.GROUP, group.name(), 0, group.notifications());
     }
 
-    /** Has a Master hold what is configured now; what is there already stays. */
+    /** Adds any missing addresses and routes of a Master. */
     void restore(LiveRouter router) {
         RouterConfig config = router.router().config();
         if (router.router().state() == State.MASTER) {
@@ -185,7 +182,7 @@ final class Effects implements Closeable {
         }
     }
 
-    /** The pipes are told how it stands. */
+    /** Writes the router's current state to the FIFOs. */
     void tellState(LiveRouter router) {
         RouterStatus status = router.router().status();
         notifier.stillIn(
@@ -245,7 +242,7 @@ final class Effects implements Closeable {
                 .orElse(AddressOptions.GLOBAL);
     }
 
-    /** Longer than the others wait for this one, so that the kernel is never the first to act. */
+    /** Returns an address lifetime longer than Master_Down_Interval, so that the kernel never removes the address before a Backup takes over. */
     private static long lifetimeS(RouterConfig config) {
         long downNs =
                 Intervals.masterDownNs(
@@ -305,7 +302,7 @@ final class Effects implements Closeable {
         }
     }
 
-    /** The kernel says an address is gone: which of ours it was. */
+    /** Returns the virtual address that corresponds to a removed kernel address, if this process holds it. */
     Optional<VirtualAddress> gone(InterfaceAddress address) {
         return Optional.ofNullable(owned.get(address));
     }

@@ -25,19 +25,15 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the numbers of all {@code track_file} blocks, and again whenever a file was written, came
- * or went, on a thread of its own. A file that is not there counts as 0, as in keepalived; one that
- * holds a number out of all range changes nothing and is logged.
- */
+/** Watcher that reads the value of each {@code track_file}, and rereads it on its own thread whenever the file is written, moved or deleted. As in keepalived, a missing file counts as 0. A value out of range is logged and ignored. */
 final class FileWatch implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileWatch.class);
 
-    /** A number is at its begin; keepalived reads as much. */
+    /** Number of bytes read from the start of a file, the same as in keepalived. */
     private static final int READ_BYTES = 128;
 
-    /** So often it is tried to watch a directory that is not there. */
+    /** Retry interval for watching a directory that does not exist yet. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long STOP_PATIENCE_MS = 5_000;
@@ -51,7 +47,7 @@ final class FileWatch implements Closeable {
     private final Thread thread;
     private volatile boolean stopping;
 
-    /** A file, and the number last told. */
+    /** Tracked file with its last reported value. */
     private static final class Tracked {
         private final TrackFile file;
         private final Path path;
@@ -68,12 +64,7 @@ final class FileWatch implements Closeable {
         }
     }
 
-    /**
-     * Makes one that does not watch yet.
-     *
-     * @param listener told a file's name and number at each change: at first on the thread that
-     *     calls {@link #start}, then on the watch's own
-     */
+    /** Creates the watcher without starting it. @param listener receives a file's name and value on each change: initially on the thread that calls {@link #start}, then on the watcher's thread */
     FileWatch(List<TrackFile> files, BiConsumer<String, TrackStatus> listener)
             throws SystemCallException {
         files.forEach(file -> all.add(new Tracked(file)));
@@ -83,11 +74,7 @@ final class FileWatch implements Closeable {
         this.thread = Thread.ofPlatform().name("vrrp-files").daemon().unstarted(this::run);
     }
 
-    /**
-     * Writes the files that are to be initialised, tells all numbers, then watches.
-     *
-     * @param first not after a reload, which leaves alone what a file says
-     */
+    /** Initializes files that have {@code init_file}, reports all values and starts watching. @param first false after a reload, which never overwrites an existing file */
     void start(boolean first) {
         for (Tracked each : all) {
             initialise(each, first);
@@ -146,7 +133,7 @@ final class FileWatch implements Closeable {
         }
     }
 
-    /** Watches what was not there before; whether anything was there now. */
+    /** Tries to watch the missing directories, and returns whether any of them now exists. */
     private boolean watchMissing() {
         boolean found = false;
         for (Path directory : List.copyOf(missing)) {
@@ -179,7 +166,7 @@ final class FileWatch implements Closeable {
             String text = new String(in.readNBytes(READ_BYTES), StandardCharsets.ISO_8859_1);
             OptionalInt number = TrackedNumber.of(text);
             if (number.isEmpty()) {
-                LOG.warn("{} holds a number out of range; it changes nothing", each.path);
+                LOG.warn("{} holds a number out of range; ignored", each.path);
             }
             return number;
         } catch (NoSuchFileException absent) {
@@ -190,7 +177,7 @@ final class FileWatch implements Closeable {
         }
     }
 
-    /** Ends the thread, and waits for that. */
+    /** Stops the thread and waits for it. */
     @Override
     public void close() {
         stopping = true;
@@ -198,7 +185,7 @@ final class FileWatch implements Closeable {
             poller.wake();
             thread.join(STOP_PATIENCE_MS);
         } catch (SystemCallException ended) {
-            LOG.debug("the watch of files has ended: {}", ended.getMessage());
+            LOG.debug("the file watcher has already stopped: {}", ended.getMessage());
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
         }

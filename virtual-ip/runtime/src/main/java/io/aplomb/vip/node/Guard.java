@@ -11,25 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A tiny process that takes addresses and routes away the moment this one dies, whatever kills it.
- *
- * <p>It is a shell that reads from a pipe what is held. Only this process holds the other end, so
- * the kernel itself tells of the death: the pipe ends. It runs in a session of its own, out of the
- * way of signals to this one's group. A clean end says {@code done} first. Where there is no {@code
- * ip} command, or the guard dies too, the kernel removes the addresses when their lifetime is over
- * ({@link HeldAddresses}).
- *
- * <p>Not for several threads at once.
- */
+/** Helper process that removes the virtual addresses and routes as soon as this process dies, for any reason. <p>It is a shell that reads the held addresses and routes from a pipe. Only this process has the write end, so end of file signals its death. The shell runs in its own session and is not affected by signals to this process group. A clean shutdown sends {@code done} first. If the {@code ip} command is missing or the helper dies too, the kernel removes the addresses when their lifetime expires ({@link HeldAddresses}). <p>Not thread-safe. */
 final class Guard implements Closeable {
 
-    /**
-     * Reads {@code + ARGUMENTS}, {@code - ARGUMENTS} and {@code done} from descriptor $1, where the
-     * arguments are those by which {@code ip} removes something. At the end it removes in one
-     * {@code ip -batch} what is still held. It keeps no output open: whoever reads that of a
-     * process that goes into the background waits for its end.
-     */
+    /** Shell script that reads {@code + ARGUMENTS}, {@code - ARGUMENTS} and {@code done} lines from standard input, where the arguments form an {@code ip} removal command. At end of file it runs the remaining commands in one {@code ip -batch}. It closes its output, because a reader of a daemonizing process's output would otherwise wait for the helper to exit. */
     private static final String SCRIPT =
             """
             exec >/dev/null 2>&1
@@ -65,7 +50,6 @@ final class Guard implements Closeable {
         this.pipeFd = pipeFd;
     }
 
-    /** Starts it. */
     static Guard start() throws SystemCallException {
         Descriptors.Pipe pipe = Descriptors.pipe();
         try {
@@ -84,27 +68,27 @@ final class Guard implements Closeable {
         return pid;
     }
 
-    /** From now on that address is this process's. */
+    /** Registers an address for removal. */
     void holds(HostAddress address, @Nullable IpAddress peer, String device) {
         say("+ " + removal(address, peer, device));
     }
 
-    /** From now on that route is this process's. */
+    /** Registers a route for removal. */
     void holds(RouteKey route) {
         say("+ " + removal(route));
     }
 
-    /** That address is no longer this process's. */
+    /** Unregisters an address. */
     void released(HostAddress address, @Nullable IpAddress peer, String device) {
         say("- " + removal(address, peer, device));
     }
 
-    /** That route is no longer this process's. */
+    /** Unregisters a route. */
     void released(RouteKey route) {
         say("- " + removal(route));
     }
 
-    /** One with a peer is found by both. */
+    /** Returns the removal command. An address with a peer is identified by both addresses. */
     private static String removal(HostAddress address, @Nullable IpAddress peer, String device) {
         String which =
                 peer == null
@@ -117,14 +101,14 @@ final class Guard implements Closeable {
         return "route del " + route;
     }
 
-    /** Ends it; it touches nothing any more. */
+    /** Stops the helper without removing anything. */
     @Override
     public void close() {
         say("done");
         ownerDied();
     }
 
-    /** What the kernel does when this process dies: the pipe ends. */
+    /** Closes the pipe, as the kernel does when this process dies. */
     void ownerDied() {
         try {
             Descriptors.close(pipeFd);
@@ -133,7 +117,7 @@ final class Guard implements Closeable {
         }
     }
 
-    /** A guard that somebody killed cannot be told anything; the lifetimes remain. */
+    /** Sends a line. If the helper was killed, only the address lifetimes still protect against leftovers. */
     private void say(String line) {
         if (gone) {
             return;

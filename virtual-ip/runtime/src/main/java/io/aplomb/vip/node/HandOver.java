@@ -5,32 +5,22 @@ import io.aplomb.vip.vrrp.router.RouterStatus;
 import io.aplomb.vip.vrrp.router.State;
 import java.util.Optional;
 
-/**
- * What came of handing a virtual IP over.
- *
- * @param successor its address; empty where nobody is known to have taken over
- * @param tookNs until that was known
- */
+/** Result of a manual handover of a virtual IP. @param successor the new Master's address, or empty if none is known @param tookNs time until the result was known */
 public record HandOver(Result result, String successor, long tookNs) {
 
-    /** How it ended. */
+    /** Outcome of the handover. */
     public enum Result {
-        /** Another machine has it. */
+        /** Another machine took over. */
         DONE,
-        /** Nobody took it: this machine has it again. */
+        /** No other machine took over, so this one is Master again. */
         NOBODY,
-        /** This machine cannot be Master any more, for other reasons. */
+        /** This machine cannot be Master for an unrelated reason. */
         FAULT,
-        /** Nobody has said yet that he has it. */
+        /** No advert from a new Master has arrived yet. */
         UNKNOWN
     }
 
-    /**
-     * What is known by now; empty for nothing yet.
-     *
-     * @param before when it was Master still
-     * @param now empty where the router has gone
-     */
+    /** Returns the result, or empty if it is not known yet. @param before the router's status while it was still Master @param now its current status, or empty if it was removed */
     static Optional<HandOver> of(RouterStatus before, Optional<RouterStatus> now, long tookNs) {
         State state = now.map(RouterStatus::state).orElse(State.INITIALIZE);
         return switch (state) {

@@ -12,29 +12,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The virtual addresses that this process has put on interfaces. Three things keep a dead or
- * hanging process from leaving one behind: the {@link Guard} removes it when the process dies; the
- * kernel removes it when its lifetime is over, which a living process renews; and the next start
- * removes what bears {@link #PROTOCOL}.
- *
- * <p>For one thread. Needs CAP_NET_ADMIN.
- */
+/** Virtual addresses that this process has added to interfaces. Three mechanisms prevent a dead or hung process from leaving one behind: the {@link Guard} removes it when the process dies, the kernel removes it unless its lifetime is renewed, and the next start removes all addresses marked with {@link #PROTOCOL}. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
 final class HeldAddresses implements Closeable {
 
-    /** Marks an address as this program's (IFA_PROTO; the kernel gives the number no meaning). */
+    /** IFA_PROTO value that marks Aplomb's addresses. The kernel does not interpret it. */
     static final int PROTOCOL = 0xba;
 
     private final Network network;
     private final Guard guard;
     private final Map<InterfaceAddress, Held> held = new LinkedHashMap<>();
 
-    /**
-     * @param setNs when its preferred lifetime began
-     */
+    /** Settings of a held address. @param setNs the time at which its preferred lifetime started */
     private record Held(String device, AddressOptions options, long lifetimeS, long setNs) {
 
-        /** With what is left of the preferred lifetime: renewing does not begin it anew. */
+        /** Returns the options with the remaining preferred lifetime, which a renewal does not restart. */
         AddressOptions now() {
             if (options.preferredS() == AddressOptions.FOREVER) {
                 return options;
@@ -49,7 +40,7 @@ final class HeldAddresses implements Closeable {
         this.guard = guard;
     }
 
-    /** Removes what a predecessor left that could not clean up. */
+    /** Removes addresses left by a predecessor that could not clean up. */
     List<InterfaceAddress> removeLeftovers() throws SystemCallException {
         List<InterfaceAddress> removed = new ArrayList<>();
         for (InterfaceAddress address : network.addresses()) {
@@ -61,12 +52,7 @@ final class HeldAddresses implements Closeable {
         return removed;
     }
 
-    /**
-     * Puts an address on an interface. One that is there is renewed, or replaced when it shall have
-     * other options, most of which the kernel does not change.
-     *
-     * @param lifetimeS seconds after which the kernel removes it unless {@link #renew} comes first
-     */
+    /** Adds an address to an interface. An existing one is renewed, or replaced if its options changed, because the kernel cannot modify most options. @param lifetimeS seconds after which the kernel removes it unless {@link #renew} is called */
     void add(
             int linkIndex,
             String device,
@@ -78,7 +64,8 @@ final class HeldAddresses implements Closeable {
         Held former = held.get(key);
         long setNs = System.nanoTime();
         if (former == null) {
-            // The guard first: between the two calls it may remove what is not there, never forget.
+            // Register first: a crash between the two calls then causes a harmless removal instead
+            // of a leftover.
             guard.holds(address, options.peer(), device);
         } else if (former.options().equals(options)) {
             setNs = former.setNs();
@@ -92,14 +79,14 @@ final class HeldAddresses implements Closeable {
         held.put(key, next);
     }
 
-    /** Of an address that the kernel refused to {@link #add}, the guard need not know. */
+    /** Unregisters an address from the cleanup process after {@link #add} failed. */
     void forget(int linkIndex, String device, HostAddress address, AddressOptions options) {
         if (!held.containsKey(new InterfaceAddress(linkIndex, address, PROTOCOL))) {
             guard.released(address, options.peer(), device);
         }
     }
 
-    /** Takes an address away. */
+    /** Removes an address. */
     void remove(int linkIndex, HostAddress address) throws SystemCallException {
         InterfaceAddress key = new InterfaceAddress(linkIndex, address, PROTOCOL);
         network.removeAddress(key);
@@ -109,7 +96,7 @@ final class HeldAddresses implements Closeable {
         }
     }
 
-    /** Renews all lifetimes; an address that somebody removed is set again. */
+    /** Renews all lifetimes, which also restores addresses that were removed externally. */
     void renew() throws SystemCallException {
         for (Map.Entry<InterfaceAddress, Held> entry : held.entrySet()) {
             Held how = entry.getValue();
@@ -119,14 +106,14 @@ final class HeldAddresses implements Closeable {
         }
     }
 
-    /** Takes all away, and sends the guard home. */
+    /** Removes all addresses and stops the cleanup process. */
     @Override
     public void close() {
         for (InterfaceAddress address : List.copyOf(held.keySet())) {
             try {
                 remove(address.linkIndex(), address.address());
             } catch (SystemCallException refused) {
-                // What cannot be removed now goes with its lifetime.
+                // The kernel removes the address when its lifetime expires.
                 held.remove(address);
             }
         }

@@ -12,21 +12,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The virtual routes that this process has set, by their owner. The {@link Guard} removes them when
- * the process dies, the next start removes what bears {@link #PROTOCOL} all the same. The kernel
- * gives routes of IPv4 no lifetime, so a process that hangs keeps those that need none of its
- * addresses.
- *
- * <p>For one thread. Needs CAP_NET_ADMIN.
- */
+/** Virtual routes that this process has installed, by owner. The {@link Guard} removes them when the process dies, and the next start also removes all routes marked with {@link #PROTOCOL}. IPv4 routes have no lifetime, so a hung process keeps those that do not depend on its addresses. <p>Not thread-safe. Requires CAP_NET_ADMIN. */
 final class HeldRoutes implements Closeable {
 
-    /**
-     * Marks a route as this program's (rtm_protocol, {@code proto} of ip-route(8)). None that
-     * {@code rtnetlink.h} or a routing daemon uses: the number of {@link HeldAddresses} would be
-     * BGP here.
-     */
+    /** rtm_protocol value ({@code proto} in ip-route(8)) that marks Aplomb's routes. Neither {@code rtnetlink.h} nor a routing daemon uses it, whereas the value of {@link HeldAddresses} would mean BGP here. */
     static final int PROTOCOL = 0xab;
 
     private static final Logger LOG = LoggerFactory.getLogger(HeldRoutes.class);
@@ -35,15 +24,10 @@ final class HeldRoutes implements Closeable {
     private final Guard guard;
     private final Map<String, List<Held>> byOwner = new HashMap<>();
 
-    /**
-     * A route as it is wanted.
-     *
-     * @param append behind routes of others for the same destination
-     * @param tracked set again when somebody removes it
-     */
+    /** Desired route. @param append whether to add it after other routes to the same destination @param tracked whether to restore it if it is removed externally */
     record Wanted(Route route, boolean append, boolean tracked) {}
 
-    /** A wanted route, and whether it is there. */
+    /** Desired route with its installation state. */
     private static final class Held {
         private final Wanted wanted;
         private boolean there;
@@ -59,7 +43,7 @@ final class HeldRoutes implements Closeable {
         this.guard = guard;
     }
 
-    /** Removes what a predecessor left that could not clean up. */
+    /** Removes routes left by a predecessor that could not clean up. */
     List<RouteKey> removeLeftovers() throws SystemCallException {
         List<RouteKey> left = routes.of(PROTOCOL);
         for (RouteKey key : left) {
@@ -68,7 +52,7 @@ final class HeldRoutes implements Closeable {
         return left;
     }
 
-    /** From now on the owner has these and no others; those there already are left alone. */
+    /** Replaces an owner's routes, leaving unchanged ones in place. */
     void set(String owner, List<Wanted> wanted) {
         List<Held> before = byOwner.getOrDefault(owner, List.of());
         List<Held> now = new ArrayList<>();
@@ -132,7 +116,7 @@ final class HeldRoutes implements Closeable {
         guard.released(held.wanted.route().key());
     }
 
-    /** The kernel says that a route is gone: if it is one of these and tracked, it is set again. */
+    /** Handles a route deletion event by restoring the route if it is tracked. */
     void gone(RouteKey told) {
         byOwner.forEach(
                 (owner, all) -> {
@@ -146,10 +130,7 @@ final class HeldRoutes implements Closeable {
                 });
     }
 
-    /**
-     * Sets again what the kernel removed without a word (with an address, or an interface that went
-     * down), and what it refused so far.
-     */
+    /** Restores routes that the kernel removed silently along with an address or interface, and retries those that failed. */
     void renew() {
         byOwner.forEach(
                 (owner, all) -> {
@@ -161,7 +142,7 @@ final class HeldRoutes implements Closeable {
                 });
     }
 
-    /** Takes all away. */
+    /** Removes all routes. */
     @Override
     public void close() {
         byOwner.forEach((owner, all) -> all.forEach(held -> remove(owner, held)));

@@ -11,21 +11,13 @@ import java.io.Closeable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What Masters have of the kernel: addresses, routes, and the filter for addresses that take no
- * packets. For one thread.
- */
+/** Kernel network state that the local Masters own: addresses, routes and the {@code no_accept} filter. Not thread-safe. */
 record Holdings(HeldAddresses addresses, HeldRoutes routes, AcceptFilter filter)
         implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Holdings.class);
 
-    /**
-     * Begins with none: what a killed predecessor left is removed.
-     *
-     * @throws SystemCallException EPERM without CAP_NET_ADMIN; when no_accept is asked for, also
-     *     what {@link AcceptFilter#prepare} says
-     */
+    /** Creates an empty state, removing what a killed predecessor left. @throws SystemCallException with EPERM if CAP_NET_ADMIN is missing, or from {@link AcceptFilter#prepare} if {@code no_accept} is configured */
     static Holdings open(Network network, VrrpConfig config) throws SystemCallException {
         Guard guard = Guard.start();
         HeldAddresses addresses = new HeldAddresses(network, guard);
@@ -43,7 +35,7 @@ record Holdings(HeldAddresses addresses, HeldRoutes routes, AcceptFilter filter)
         return new Holdings(addresses, routes, filter);
     }
 
-    /** Sets again what lives for a while only, or has got lost without a word. */
+    /** Renews the address lifetimes and restores missing addresses and routes. */
     void renew() {
         try {
             addresses.renew();
@@ -53,7 +45,7 @@ record Holdings(HeldAddresses addresses, HeldRoutes routes, AcceptFilter filter)
         routes.renew();
     }
 
-    /** Gives all back. */
+    /** Removes all routes, addresses and filter rules. */
     @Override
     public void close() {
         routes.close();

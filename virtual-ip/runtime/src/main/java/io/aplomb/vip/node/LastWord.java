@@ -13,22 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A tiny process that sends one advert the moment this one dies, whatever kills it: a Master's
- * resignation, so that the others need not wait until they have missed three adverts.
- *
- * <p>It is a shell whose standard output is a raw socket that is connected to the destination. It
- * reads from a pipe what to say, the latest line counts, and says it when the pipe ends: only this
- * process holds the other end ({@link Guard} works the same way). One that is gone, or was stopped
- * itself, says nothing; then the others wait as ever.
- *
- * <p>Not for several threads at once.
- */
+/** Helper process that sends one packet as soon as this process dies, for any reason. The packet is the Master's priority 0 advert, which spares the Backups from waiting for three missed adverts. <p>It is a shell whose standard output is a raw socket connected to the destination. It reads packets from a pipe and sends the last one at end of file; only this process has the write end, as with {@link Guard}. If the helper is killed or stopped, the Backups simply time out. <p>Not thread-safe. */
 final class LastWord implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastWord.class);
 
-    /** Reads formats of printf(1); an empty one is silence. One printf is one packet. */
+    /** Shell script that reads printf(1) formats and prints the last as one packet. An empty line means that nothing is sent. */
     private static final String SCRIPT =
             """
             exec 2>/dev/null
@@ -51,11 +41,7 @@ final class LastWord implements Closeable {
         this.pipeFd = pipeFd;
     }
 
-    /**
-     * Starts it, silent.
-     *
-     * @throws SystemCallException as {@link AdvertSocket#open}
-     */
+    /** Starts the helper with nothing to send. @throws SystemCallException as for {@link AdvertSocket#open} */
     static LastWord to(AdvertPath path, IpAddress destination) throws SystemCallException {
         try (RawSocket socket = AdvertSocket.speakerTo(path, destination)) {
             Descriptors.Pipe pipe = Descriptors.pipe();
@@ -74,7 +60,7 @@ final class LastWord implements Closeable {
         }
     }
 
-    /** From now on that is to be sent, in place of what was before. */
+    /** Replaces the packet to send. */
     void set(byte[] octets) {
         StringBuilder format = new StringBuilder(octets.length * 4 + 1);
         for (byte octet : octets) {
@@ -83,7 +69,7 @@ final class LastWord implements Closeable {
         tell(format.append('\n'));
     }
 
-    /** From now on nothing is to be sent. */
+    /** Clears the packet to send. */
     void silence() {
         tell("\n");
     }
@@ -99,25 +85,25 @@ final class LastWord implements Closeable {
         }
     }
 
-    /** Ends it without a word. */
+    /** Stops the helper without sending anything. */
     @Override
     public void close() {
         silence();
         ownerDied();
     }
 
-    /** What the kernel does when this process dies: the pipe ends. */
+    /** Closes the pipe, as the kernel does when this process dies. */
     void ownerDied() {
         try {
             Descriptors.close(pipeFd);
         } catch (SystemCallException ended) {
             gone = true;
         }
-        // Ends soon, but the thread of the adverts waits for nobody.
+        // Reap on another thread, because the protocol thread must not block.
         Thread.ofPlatform().daemon().name("last-word").start(this::forget);
     }
 
-    /** Waits until all is said. */
+    /** Waits until the helper has exited. */
     void awaitEnd() {
         ended.join();
     }
@@ -126,7 +112,7 @@ final class LastWord implements Closeable {
         try {
             Processes.await(pid);
         } catch (SystemCallException already) {
-            LOG.debug("last word {}: {}", pid, already.getMessage());
+            LOG.debug("resignation helper {}: {}", pid, already.getMessage());
         }
         boolean _ = ended.complete(null);
     }

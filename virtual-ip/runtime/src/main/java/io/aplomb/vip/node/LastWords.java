@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What is sent for one virtual router when this process dies: while it is Master its advert with
- * priority 0 (RFC 9568 section 6.4.3), to each destination; else nothing. For one thread.
- */
+/** Arranges for a virtual router's priority 0 advert (RFC 9568 section 6.4.3) to be sent to each destination if this process dies while the router is Master. Not thread-safe. */
 final class LastWords implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastWords.class);
@@ -38,30 +35,26 @@ final class LastWords implements Closeable {
         this.master = master;
     }
 
-    /**
-     * Prepares them. Where that is refused the others wait for three adverts, as ever.
-     *
-     * @param master whether it is Master already
-     */
+    /** Starts one helper per destination. If that fails, the Backups fall back on their timeout. @param master whether the router is already Master */
     static LastWords open(AdvertPath path, ChecksumStyle checksum, boolean master) {
         LastWords words = new LastWords(path, checksum, master);
         for (IpAddress destination : path.destinations()) {
             try {
                 words.prepared.add(new Prepared(destination, LastWord.to(path, destination)));
             } catch (SystemCallException refused) {
-                LOG.warn("no last word to {}: {}", destination, refused.getMessage());
+                LOG.warn("cannot prepare a resignation advert for {}: {}", destination, refused.getMessage());
             }
         }
         return words;
     }
 
-    /** An advert has been sent. */
+    /** Records the advert that was last sent. */
     void sent(Advert advert) {
         latest = advert.resigns() ? null : advert;
         tell();
     }
 
-    /** Its state is another one: first of all a takeover is done, then this. */
+    /** Records a state change. Called after the takeover itself, so that it does not delay it. */
     void entered(State state) {
         master = state == State.MASTER;
         tell();
@@ -94,17 +87,17 @@ final class LastWords implements Closeable {
         return AdvertWriter.write(resigning, path.source(), destination, checksum);
     }
 
-    /** What the kernel does when this process dies. */
+    /** Closes the pipes, as the kernel does when this process dies. */
     void ownerDied() {
         prepared.forEach(each -> each.word().ownerDied());
     }
 
-    /** Waits until all is said, after the end. */
+    /** Waits until all helpers have exited. */
     void awaitEnd() {
         prepared.forEach(each -> each.word().awaitEnd());
     }
 
-    /** Ends without a word. */
+    /** Stops the helpers without sending anything. */
     @Override
     public void close() {
         prepared.forEach(each -> each.word().close());

@@ -25,10 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One virtual router with its place on the network: the interface, the address it speaks from, its
- * sockets. On the thread of the {@link VrrpNode}.
- */
+/** Virtual router together with its network resources: interface, source address and sockets. Confined to the thread of the {@link VrrpNode}. */
 final class LiveRouter {
 
     private static final Logger LOG = LoggerFactory.getLogger(LiveRouter.class);
@@ -52,7 +49,7 @@ final class LiveRouter {
         this.virtualMac = VirtualMacLink.of(instance, planned.linkName());
     }
 
-    /** Whether it can become that without giving up what it holds: the same router, there. */
+    /** Returns whether a reload can keep this router running, which requires the same virtual router on the same interfaces. */
     boolean continues(RouterPlan.Planned next) {
         return router.config().continues(next.config())
                 && Objects.equals(instance.interfaceName(), next.instance().interfaceName())
@@ -72,7 +69,7 @@ final class LiveRouter {
                 virtualMac.map(VirtualMacLink::name).orElse(null));
     }
 
-    /** From now on the configuration of its place is this; the state machine is told by event. */
+    /** Replaces the instance configuration. The state machine is updated separately by an event. */
     void become(Instance next) {
         instance = next;
     }
@@ -93,7 +90,7 @@ final class LiveRouter {
         return discards;
     }
 
-    /** Where its addresses go, when that interface is there. */
+    /** Returns the interface for the virtual addresses, if it exists. */
     Optional<Link> addressLink() {
         return Optional.ofNullable(virtualMac.isPresent() ? virtualLink : link);
     }
@@ -108,7 +105,7 @@ final class LiveRouter {
                 || (link != null && link.up() && link.running());
     }
 
-    /** Looks again at the machine's interfaces. */
+    /** Updates the router's interfaces from the current list. */
     void look(List<Link> links) {
         link = named(links, instance.interfaceName());
         virtualLink = virtualMac.map(each -> named(links, each.name())).orElse(null);
@@ -118,7 +115,7 @@ final class LiveRouter {
         return links.stream().filter(link -> link.name().equals(name)).findFirst().orElse(null);
     }
 
-    /** Makes the interface of its own where that is missing; whether it did. */
+    /** Creates the virtual MAC interface if it is missing, and returns whether it did. */
     boolean ensureVirtualLink(Network network, List<Link> links) {
         Link base = link;
         return base != null
@@ -130,10 +127,7 @@ final class LiveRouter {
         virtualMac.ifPresent(each -> each.remove(network));
     }
 
-    /**
-     * The interface of adverts: its own one, so that switches learn where the virtual MAC is. What
-     * goes to named peers goes as all else does to them, as keepalived has it.
-     */
+    /** Returns the interface for adverts. Multicast uses the virtual MAC interface, so that switches learn its address; unicast uses the base interface, as in keepalived. */
     private @Nullable Link advertLink() {
         VirtualMac configured = instance.virtualMac();
         boolean below = configured == null || configured.advertsFromBase() || !isMulticast();
@@ -144,10 +138,7 @@ final class LiveRouter {
         return router.config().wire().delivery() instanceof Delivery.Multicast;
     }
 
-    /**
-     * The address to speak from: the configured one, or the first of the interface, of the one
-     * below where it has one of its own; null for none.
-     */
+    /** Returns the source address for adverts: the configured one, or else the first address of the base interface. Returns null if there is none. */
     @Nullable IpAddress source(List<InterfaceAddress> addresses) {
         if (virtualMac.isPresent() && advertLink() == null) {
             return null;
@@ -170,7 +161,7 @@ final class LiveRouter {
         return here && ip.v6() == instance.v6() && scope;
     }
 
-    /** Opens the sockets for a source address, or closes them for none. */
+    /** Opens the sockets for a source address, or closes them if it is null. */
     void speakFrom(@Nullable IpAddress source) {
         AdvertSocket open = socket;
         AdvertPath wanted = source == null ? null : path(source);
@@ -189,7 +180,7 @@ final class LiveRouter {
                             router.config().wire().sendChecksum(),
                             router.state() == State.MASTER);
         } catch (SystemCallException refused) {
-            LOG.error("{}: cannot speak from {}: {}", name(), source, refused.getMessage());
+            LOG.error("{}: cannot send adverts from {}: {}", name(), source, refused.getMessage());
         }
     }
 
@@ -208,7 +199,7 @@ final class LiveRouter {
                         : List.of());
     }
 
-    /** Sends an advert to all who shall hear it; one out of reach does not keep it from others. */
+    /** Sends an advert to every destination, even if some are unreachable. */
     void send(Advert advert) {
         AdvertSocket open = socket;
         if (open == null) {
@@ -232,14 +223,14 @@ final class LiveRouter {
         }
     }
 
-    /** Its state is this now. */
+    /** Records a state change. */
     void entered(State state) {
         if (lastWords != null) {
             lastWords.entered(state);
         }
     }
 
-    /** The next advert that passes all checks, if any waits; the others are counted. */
+    /** Returns the next valid advert, if one is pending, and counts the invalid ones. */
     Optional<Heard> receive() throws SystemCallException {
         AdvertSocket open = socket;
         while (open != null) {
@@ -272,7 +263,7 @@ final class LiveRouter {
         return Optional.empty();
     }
 
-    /** The last advert of another router; null before the first. */
+    /** Returns the last advert from another router, or null if there was none. */
     @Nullable LastAdvert lastAdvert() {
         return lastAdvert;
     }
@@ -281,10 +272,10 @@ final class LiveRouter {
         lastAdvert = null;
     }
 
-    /** What the timeline tells of the owner before. */
+    /** Details about the previous Master, for the timeline. */
     record LastAdvert(IpAddress sender, int priority, long receivedNs) {}
 
-    /** An advert and who sent it. */
+    /** Valid advert with its sender. */
     record Heard(Advert advert, IpAddress sender) {}
 
     void close() {

@@ -19,11 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * What a configuration asks of this machine that it has not, said before it starts: programs,
- * users, interfaces. A {@code vrrp_script} that cannot be run is left out, as keepalived leaves it
- * out: a missing program must not take the address from every machine.
- */
+/** Startup check that the programs, users and interfaces of a configuration exist on this machine. As in keepalived, a {@code vrrp_script} that cannot run is dropped, because a missing program must not make every machine release the address. */
 public final class MachineReview {
 
     private final VrrpConfig config;
@@ -36,19 +32,14 @@ public final class MachineReview {
                 new ScriptRules(config.global().scriptUser(), config.global().scriptSecurity());
     }
 
-    /**
-     * What was found.
-     *
-     * @param config what is left of the configuration
-     * @param findings warnings, each with its place
-     */
+    /** Result of the check. @param config the configuration without the dropped scripts @param findings the warnings */
     public record Reviewed(VrrpConfig config, List<Diagnostic> findings) {
         public Reviewed {
             findings = List.copyOf(findings);
         }
     }
 
-    /** Of a configuration without errors; reads this machine's files, users and interfaces. */
+    /** Checks a valid configuration against this machine's files, users and interfaces. */
     public static Reviewed of(VrrpConfig config) {
         MachineReview review = new MachineReview(config);
         VrrpConfig rest = config.withoutScripts(review.checks());
@@ -66,7 +57,7 @@ public final class MachineReview {
                                 useless.add(check.name());
                                 warn(
                                         check.position(),
-                                        "the script %s is not run and counts for nobody: %s"
+                                        "the script %s cannot run and is ignored: %s"
                                                 .formatted(check.name(), why));
                             });
         }
@@ -107,14 +98,15 @@ public final class MachineReview {
         if (own != null && isMissing(own)) {
             warn(
                     instance.position(),
-                    "%s: there is no interface %s; until there is it is in fault"
+                    ("%s: there is no interface %s; the instance is in the fault state"
+ + " until it appears")
                             .formatted(instance.name(), own));
         }
         for (Track track : instance.tracking().interfaces()) {
             if (isMissing(track.name())) {
                 warn(
                         track.position(),
-                        "there is no interface %s; until there is it counts as down"
+                        "there is no interface %s; it counts as down until it appears"
                                 .formatted(track.name()));
             }
         }

@@ -16,18 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells the administrator's scripts and pipes of every change of state, in the order of the changes
- * and without making the protocol wait; and by e-mail, which waits for neither.
- */
+/** Reports state changes to notify scripts, FIFOs and e-mail recipients, in order and without blocking the protocol thread. E-mail is sent on a separate thread. */
 final class Notifier implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
-    /** A script that hangs must not keep the news from the next one for ever. */
+    /** Time limit that keeps a hanging script from blocking later notifications. */
     private static final long SCRIPT_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** At the end, for all scripts that wait; what runs longer is killed, the rest not started. */
+    /** Total time for the queued scripts at shutdown. After that, the running one is killed and the rest are skipped. */
     private static final long STOP_PATIENCE_S = 60;
 
     private static final long KILL_PATIENCE_S = 1;
@@ -46,7 +43,7 @@ final class Notifier implements Closeable {
         become(runner, global);
     }
 
-    /** Tells what comes from now on that way; what was told before goes the former way. */
+    /** Applies a new configuration to subsequent notifications. Queued ones use the old configuration. */
     void become(ScriptRunner nextRunner, GlobalDefinitions global) {
         mailer.become(global);
         order.execute(
@@ -59,18 +56,19 @@ final class Notifier implements Closeable {
                                     .filter(Objects::nonNull)
                                     .flatMap(pipe -> NotifyPipe.open(pipe).stream())
                                     .toList();
-                    // After the new ones are open: a reader of the same pipe sees no end of it.
+                    // Close after opening the new ones, so that a reader of the same FIFO does not
+                    // see end of file.
                     former.forEach(NotifyPipe::close);
                 });
     }
 
-    /** Of what is told. */
+    /** Type of object that a notification concerns. */
     enum Subject {
         INSTANCE,
         GROUP
     }
 
-    /** A router or a group has entered a state. */
+    /** Reports that a router or group entered a state. */
     void entered(
             Subject subject, String name, State state, int priority, Notifications notifications) {
         Script script =
@@ -89,12 +87,12 @@ final class Notifier implements Closeable {
         }
     }
 
-    /** A router or a group has stopped. */
+    /** Reports that a router or group stopped. */
     void stopped(Subject subject, String name, int priority, Notifications notifications) {
         tell(subject, name, "STOP", priority, notifications.stop(), notifications.any());
     }
 
-    /** A router or a group is no longer in the configuration. */
+    /** Reports that a reload removed a router or group. */
     void deleted(Subject subject, String name, int priority, Notifications notifications) {
         if (notifications.deletedAsState()) {
             tell(subject, name, "DELETED", priority, notifications.deleted(), notifications.any());
@@ -103,12 +101,12 @@ final class Notifier implements Closeable {
         }
     }
 
-    /** The pipes alone are told again: {@code fifo_write_vrrp_states_on_reload}. */
+    /** Writes the unchanged state to the FIFOs only, for {@code fifo_write_vrrp_states_on_reload}. */
     void stillIn(Subject subject, String name, State state, int priority) {
         tell(subject, name, state.name(), priority, null, null);
     }
 
-    /** A master has heard another of lower priority. */
+    /** Reports that a Master received a lower-priority advert. */
     void lowerMasterSeen(String name, int priority, Notifications notifications) {
         tell(
                 Subject.INSTANCE,
@@ -119,7 +117,7 @@ final class Notifier implements Closeable {
                 null);
     }
 
-    /** The effective priority has changed; pipes hear of it where that is asked for. */
+    /** Writes a change of the effective priority to the FIFOs, if enabled. */
     void priorityChanged(String name, State state, int priority, Notifications notifications) {
         if (notifications.priorityChanges()) {
             tell(Subject.INSTANCE, name, state.name() + "_PRIORITY", priority, null, null);
@@ -157,14 +155,14 @@ final class Notifier implements Closeable {
         }
     }
 
-    /** Waits for what is under way. */
+    /** Waits a limited time for pending notifications. */
     @Override
     public void close() {
         order.shutdown();
         try {
             if (!order.awaitTermination(STOP_PATIENCE_S, TimeUnit.SECONDS)) {
                 int waiting = order.shutdownNow().size();
-                LOG.warn("a notify script took too long; {} more were not told", waiting);
+                LOG.warn("a notify script took too long; {} notifications were skipped", waiting);
                 boolean _ = order.awaitTermination(KILL_PATIENCE_S, TimeUnit.SECONDS);
             }
         } catch (InterruptedException ended) {

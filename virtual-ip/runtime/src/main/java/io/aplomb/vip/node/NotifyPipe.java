@@ -13,15 +13,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A named pipe that is told of changes. It is held open in both directions, so that nobody waits
- * for a reader; when nobody reads and it is full, lines are dropped and that is logged.
- */
+/** Writer for a notify FIFO. The FIFO is opened for reading and writing, so writes never wait for a reader. If it is full, lines are dropped with a warning. */
 public final class NotifyPipe implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NotifyPipe.class);
 
-    /** As keepalived makes it: for its owner. */
+    /** Owner-only permissions, as in keepalived. */
     private static final int MODE = 0600;
 
     private final String path;
@@ -32,7 +29,7 @@ public final class NotifyPipe implements Closeable {
         this.fd = fd;
     }
 
-    /** Makes it if need be, and opens it; empty, and logged, when that is refused. */
+    /** Creates the FIFO if necessary and opens it. Logs a warning and returns empty on failure. */
     public static Optional<NotifyPipe> open(NotifyFifo configured) {
         String path = configured.path();
         try {
@@ -60,7 +57,7 @@ public final class NotifyPipe implements Closeable {
         }
     }
 
-    /** Writes one line, or drops it. */
+    /** Writes one line, or drops it if the FIFO is full. */
     public void write(String line) {
         try {
             Descriptors.write(fd, line.getBytes(StandardCharsets.UTF_8));
@@ -74,7 +71,7 @@ public final class NotifyPipe implements Closeable {
         try {
             Descriptors.close(fd);
         } catch (SystemCallException gone) {
-            // After any error of close(2) the descriptor is gone all the same.
+            // close(2) releases the descriptor even if it reports an error.
             return;
         }
     }

@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Which processes a {@code vrrp_track_process} means. Pure. */
+/** Matcher for the processes of a {@code vrrp_track_process} block. Immutable. */
 final class ProcessPattern {
 
-    /** The kernel keeps no more of a name (TASK_COMM_LEN without its zero). */
+    /** The kernel's limit on process name length (TASK_COMM_LEN without the NUL). */
     private static final int NAME_OCTETS = 15;
 
     private final TrackProcess wanted;

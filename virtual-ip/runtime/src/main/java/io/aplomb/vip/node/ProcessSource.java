@@ -6,22 +6,22 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** Where news of processes comes from. For one thread. */
+/** Source of process start and exit events. Not thread-safe. */
 interface ProcessSource extends Closeable {
 
-    /** Those to wait for. */
+    /** Returns the descriptors to poll. */
     List<Integer> descriptors();
 
-    /** How long to wait for them at most before {@link #take} is to be called, in ns. */
+    /** Returns the maximum time to poll before calling {@link #take}, in nanoseconds. */
     long patienceNs();
 
-    /** What is new; waits for nothing. */
+    /** Returns the new events, without blocking. */
     List<ProcessEvent> take() throws IOException;
 
-    /** These are the processes of interest now, whose end must not be missed. */
+    /** Sets the processes whose exit must be reported. */
     void follow(Set<Integer> pids);
 
-    /** For the log. */
+    /** Returns a description for the log. */
     String description();
 
     @Override

@@ -18,11 +18,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Watches the processes of all {@code vrrp_track_process} blocks, on a thread of its own. The
- * kernel reports begin and end of each where it can ({@link ReportedProcesses}); otherwise they are
- * looked for ({@link ScannedProcesses}). The log says which.
- */
+/** Watcher for the processes of all {@code vrrp_track_process} blocks, with its own thread. It uses kernel events if available ({@link ReportedProcesses}) and otherwise scans /proc ({@link ScannedProcesses}), and logs which method it uses. */
 final class ProcessWatch implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessWatch.class);
@@ -35,7 +31,7 @@ final class ProcessWatch implements Closeable {
     private final Thread thread;
     private volatile boolean stopping;
 
-    /** What is watched, and the processes that are it. */
+    /** Tracked item with its currently matching processes. */
     private static final class Watched {
         private final String name;
         private final ProcessPattern pattern;
@@ -54,12 +50,7 @@ final class ProcessWatch implements Closeable {
         }
     }
 
-    /**
-     * Opens the best source there is.
-     *
-     * @param listener told the name of what is watched and its status, at each change: at first on
-     *     the thread that calls {@link #start}, then on the watch's own
-     */
+    /** Creates a watcher with the best available source. @param listener receives an item's name and status on each change: initially on the thread that calls {@link #start}, then on the watcher's thread */
     static ProcessWatch open(List<TrackProcess> processes, BiConsumer<String, TrackStatus> listener)
             throws SystemCallException {
         ProcessSource source;
@@ -84,7 +75,7 @@ final class ProcessWatch implements Closeable {
         this.thread = Thread.ofPlatform().name("vrrp-processes").daemon().unstarted(this::run);
     }
 
-    /** Tells how all stand now, then watches. */
+    /** Reports the initial statuses and starts watching. */
     void start() throws IOException {
         LOG.info("processes are {}", source.description());
         lookAtAll();
@@ -120,7 +111,7 @@ final class ProcessWatch implements Closeable {
             case ProcessEvent.Changed(int pid) -> lookAt(pid);
             case ProcessEvent.Ended(int pid) -> all.forEach(each -> each.pids.remove(pid));
             case ProcessEvent.Lost() -> {
-                LOG.warn("reports of processes were lost; looking at all of them");
+                LOG.warn("process events were lost; rescanning all processes");
                 lookAtAll();
             }
         }
@@ -131,7 +122,7 @@ final class ProcessWatch implements Closeable {
         try {
             ProcessTable.pids().forEach(this::lookAt);
         } catch (IOException unreadable) {
-            LOG.error("cannot look for processes: {}", unreadable.getMessage());
+            LOG.error("cannot scan processes: {}", unreadable.getMessage());
         }
     }
 
@@ -146,7 +137,7 @@ final class ProcessWatch implements Closeable {
         }
     }
 
-    /** Tells what has changed, and follows those that matter now. */
+    /** Reports status changes and updates the set of followed processes. */
     private void settle() {
         long now = System.nanoTime();
         Set<Integer> followed = new HashSet<>();
@@ -165,7 +156,7 @@ final class ProcessWatch implements Closeable {
         source.follow(followed);
     }
 
-    /** Ends the thread, and waits for that. */
+    /** Stops the thread and waits for it. */
     @Override
     public void close() {
         stopping = true;
@@ -173,7 +164,7 @@ final class ProcessWatch implements Closeable {
             poller.wake();
             thread.join(STOP_PATIENCE_MS);
         } catch (SystemCallException ended) {
-            LOG.debug("the watch of processes has ended: {}", ended.getMessage());
+            LOG.debug("the process watcher has already stopped: {}", ended.getMessage());
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
         }

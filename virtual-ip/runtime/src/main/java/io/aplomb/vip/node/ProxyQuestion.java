@@ -11,25 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Asks this machine's {@code aplomb proxy} whether it serves: {@code show health} at its runtime
- * socket ({@code stats socket}). A proxy that is stopped or whose event loop hangs is connected to
- * by the kernel all the same and never answers, so every step has the same end. Any thread.
- */
+/** Health query to the local {@code aplomb proxy}: {@code show health} on its runtime socket ({@code stats socket}). The kernel accepts connections even for a stopped or hung proxy, so one deadline covers all steps. Thread-safe. */
 record ProxyQuestion(Path socket) {
 
     private static final String QUESTION = "show health\n";
     private static final String UP = "Status: up\n";
     private static final int ANSWER_BYTES = 1024;
 
-    /** What came of asking. */
+    /** Result of the query. */
     record Answer(boolean isUp, String text) {}
 
-    /**
-     * Asks and waits.
-     *
-     * @param limitNs for the whole; no answer by then is a bad answer
-     */
+    /** Runs the query. @param limitNs total time limit, after which the proxy counts as down */
     Answer ask(long limitNs) {
         long deadlineNs = System.nanoTime() + limitNs;
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -40,7 +32,7 @@ record ProxyQuestion(Path socket) {
                 await(selector, deadlineNs);
                 boolean _ = channel.finishConnect();
             }
-            // An empty socket's buffer takes so short a line as a whole.
+            // A line this short always fits into an empty socket buffer.
             int _ = channel.write(StandardCharsets.US_ASCII.encode(QUESTION));
             key.interestOps(SelectionKey.OP_READ);
             ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES);

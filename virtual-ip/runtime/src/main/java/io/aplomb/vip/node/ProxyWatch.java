@@ -7,17 +7,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Asks the proxy again and again, on a thread of its own, until it is interrupted. The proxy is
- * down at once at the start, and later when it gave no good answer twice in a row.
- */
+/** Loop that polls the proxy's health on its own thread until interrupted. At startup one failure marks the proxy down; later it takes two consecutive failures. */
 final class ProxyWatch implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProxyWatch.class);
 
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Longer than the proxy itself waits for its loops, so that it can say what is wrong. */
+    /** Longer than the proxy's own wait for its event loops, so that it can report what is wrong. */
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int RISE = 2;
@@ -27,10 +24,7 @@ final class ProxyWatch implements Runnable {
     private final RiseFall result;
     private final Consumer<TrackStatus> listener;
 
-    /**
-     * @param known what was found before a reload; {@link TrackStatus#UNKNOWN} for nothing
-     * @param listener told of every change, on the thread of this watch
-     */
+    /** Creates the loop. @param known the status before a reload, or {@link TrackStatus#UNKNOWN} @param listener notified of each change on this loop's thread */
     ProxyWatch(ProxyQuestion question, TrackStatus known, Consumer<TrackStatus> listener) {
         this.question = question;
         this.result =

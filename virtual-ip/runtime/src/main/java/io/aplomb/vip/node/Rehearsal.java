@@ -17,24 +17,15 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A takeover that changes nothing, at the start, when nobody waits for it. The first time a Java
- * program does something costs it several milliseconds: classes to load, calls to link. Without
- * this a machine would do its first takeover when the other one has died, and a client would wait
- * for that, too.
- *
- * <p>The decision is made by a state machine of its own. What has to do with the kernel concerns an
- * interface that no machine has, so that the kernel refuses it; nothing is sent, and nothing
- * outside this process and its {@link Guard} changes.
- */
+/** Warms up the takeover path at startup. The first run of that code costs several milliseconds for class loading and linking of native calls, which would otherwise delay the first real failover. <p>It uses a separate state machine and an interface index that cannot exist, so the kernel rejects every call. It sends nothing and changes nothing outside this process and its {@link Guard}. */
 final class Rehearsal {
 
-    /** Interfaces are numbered from 1 on (netdevice(7)). */
+    /** Interface indexes start at 1 (netdevice(7)). */
     static final int NO_LINK = 0;
 
     private static final Logger LOG = LoggerFactory.getLogger(Rehearsal.class);
 
-    /** No interface can have a colon in its name. */
+    /** Interface names cannot contain a colon. */
     private static final String NO_DEVICE = "no:device";
 
     private static final int LIFETIME_S = 3;
@@ -48,7 +39,7 @@ final class Rehearsal {
         this.frames = frames;
     }
 
-    /** On the thread that will take over, before it has anything. */
+    /** Runs the warm-up. Call on the protocol thread before it holds any address. */
     void takeOver(RouterPlan.Planned planned, Effects effects) {
         var _ = decide(planned.config());
         LiveRouter router = new LiveRouter(planned);
@@ -58,7 +49,7 @@ final class Rehearsal {
         askKernel(planned.config().v6());
     }
 
-    /** What the state machine asks for from its start to the takeover. */
+    /** Returns the effects of a state machine from startup to takeover. */
     static List<Effect> decide(RouterConfig configured) {
         RouterConfig config = configured.withTracked(List.of());
         VirtualRouter router = new VirtualRouter(config);
@@ -76,7 +67,7 @@ final class Rehearsal {
         return effects;
     }
 
-    /** Asks for an address and for sending, of an interface that is not there. */
+    /** Tries to add and announce an address on the nonexistent interface. */
     void askKernel(boolean v6) {
         hold(v6);
         announce(v6);
@@ -89,7 +80,7 @@ final class Rehearsal {
             holdings.addresses()
                     .add(NO_LINK, NO_DEVICE, address, AddressOptions.GLOBAL, LIFETIME_S);
         } catch (SystemCallException refused) {
-            LOG.debug("rehearsed: {}", refused.getMessage());
+            LOG.debug("warm-up: {}", refused.getMessage());
         } finally {
             holdings.addresses().forget(NO_LINK, NO_DEVICE, address, AddressOptions.GLOBAL);
         }
@@ -99,7 +90,7 @@ final class Rehearsal {
         try {
             frames.announce(NO_LINK, self(v6), NO_MAC, Effects.forwardsV6(NO_DEVICE));
         } catch (SystemCallException refused) {
-            LOG.debug("rehearsed: {}", refused.getMessage());
+            LOG.debug("warm-up: {}", refused.getMessage());
         }
     }
 

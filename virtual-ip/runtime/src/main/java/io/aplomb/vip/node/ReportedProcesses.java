@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** News of processes from the kernel, the moment they happen. */
+/** Process source that receives events from the kernel's process connector. */
 final class ReportedProcesses implements ProcessSource {
 
-    /** Nothing is missed in between; reports that were lost are told as such. */
+    /** Polling is unnecessary, because the kernel also reports when events were lost. */
     private static final long PATIENCE_NS = TimeUnit.HOURS.toNanos(1);
 
     private final ProcessEvents events;
@@ -40,7 +40,7 @@ final class ReportedProcesses implements ProcessSource {
 
     @Override
     public void follow(Set<Integer> pids) {
-        // The kernel reports the end of every process.
+        // The kernel reports the exit of every process.
     }
 
     @Override

@@ -12,17 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code virtual_routes} of an instance in the words of the kernel. Pure. */
+/** Conversion of an instance's {@code virtual_routes} to kernel routes. */
 final class RoutePlan {
 
     private RoutePlan() {}
 
-    /**
-     * Those whose interfaces are there; the others come when these do.
-     *
-     * @param own the instance's interface, null while there is none
-     * @param links all interfaces by name
-     */
+    /** Returns the routes whose interfaces exist. The others are added when their interfaces appear. @param own the instance's interface, or null if it does not exist @param links all interfaces by name */
     static List<Wanted> of(
             List<VirtualRoute> configured, @Nullable Link own, Map<String, Link> links) {
         List<Wanted> wanted = new ArrayList<>();
@@ -55,7 +50,7 @@ final class RoutePlan {
                         configured.metric(),
                         HeldRoutes.PROTOCOL);
         AddressScope scope = configured.scope();
-        // Without a scope the world's, as keepalived does it, not that of ip-route(8).
+        // The default scope is global, as in keepalived, unlike in ip-route(8).
         int number = scope == null ? 0 : scope.number();
         return Optional.of(new Route(key, number, configured.source(), configured.mtu(), hops));
     }

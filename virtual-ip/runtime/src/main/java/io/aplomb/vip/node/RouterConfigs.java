@@ -26,21 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A keepalived instance in the words of the protocol. Pure. */
+/** Conversion of a keepalived instance to the state machine's configuration. */
 final class RouterConfigs {
 
     private static final long NS_PER_CENTISECOND = 10_000_000;
 
-    /** The item that is this machine's proxy. */
+    /** Name of the tracked item for the local proxy. */
     static final String PROXY = "proxy";
 
     private RouterConfigs() {}
 
-    /**
-     * That of an instance.
-     *
-     * @param watchesProxy whether it gives its addresses up while this machine's proxy is down
-     */
+    /** Returns the configuration for an instance. @param watchesProxy whether the router releases its addresses while the local proxy is down */
     static RouterConfig of(VrrpConfig config, Instance instance, boolean watchesProxy) {
         VrrpVersion version = instance.version() == 2 ? VrrpVersion.V2 : VrrpVersion.V3;
         return new RouterConfig(
@@ -130,7 +126,7 @@ final class RouterConfigs {
         return addresses;
     }
 
-    /** What the instance and its group watch; the group's own items count for every member. */
+    /** Returns the items tracked by the instance and by its sync group, whose items apply to every member. */
     private static List<TrackedItem> tracked(
             VrrpConfig config, Instance instance, boolean watchesProxy) {
         Map<String, TrackedItem> items = new LinkedHashMap<>();
@@ -155,11 +151,11 @@ final class RouterConfigs {
             String name = itemName(kind, track.name());
             TrackedItem item = new TrackedItem(kind, name, track.weight(), track.reverse());
             TrackedItem before = items.putIfAbsent(name, item);
-            Check.argument(before == null || before.equals(item), "watched twice: " + name);
+            Check.argument(before == null || before.equals(item), "tracked twice: " + name);
         }
     }
 
-    /** All that is watched besides interfaces, by the names below. */
+    /** Returns the item names of everything tracked except interfaces. */
     static List<String> watchedItems(VrrpConfig config) {
         List<String> items = new ArrayList<>(List.of(PROXY));
         config.scripts().forEach(each -> items.add(itemName(TrackedItem.Kind.SCRIPT, each.name())));
@@ -170,12 +166,12 @@ final class RouterConfigs {
         return items;
     }
 
-    /** Whether such a name is that of an interface. */
+    /** Returns whether an item name denotes an interface. */
     static boolean isInterface(String item) {
         return item.startsWith(itemName(TrackedItem.Kind.INTERFACE, ""));
     }
 
-    /** A script and an interface may bear one name; here names are unique. */
+    /** Returns a unique item name. The type is a prefix because a script and an interface may share a name. */
     static String itemName(TrackedItem.Kind kind, String name) {
         return switch (kind) {
             case SCRIPT -> "script " + name;

@@ -14,28 +14,22 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * Tells the timeline who takes which addresses, and what became of who had them. On the thread of
- * the {@link VrrpNode}.
- */
+/** Emitter of timeline events for address takeovers and the fate of the previous Master. Confined to the thread of the {@link VrrpNode}. */
 final class RouterNews {
 
-    /** An owner that was heard so lately is alive; one that is dead was silent for longer. */
+    /** A Master whose last advert is at most this many intervals old counts as alive. */
     private static final double PRESENT_INTERVALS = 1.5;
 
     private final EventSink sink;
 
-    /** Routers whose addresses are here: they are set again now and then, which is no news. */
+    /** Routers that hold their addresses, so that adding them again emits no event. */
     private final Set<String> owned = new HashSet<>();
 
     RouterNews(EventSink sink) {
         this.sink = sink;
     }
 
-    /**
-     * A router is about to take its addresses: nothing that costs time here. The first one of all
-     * takes them from nobody.
-     */
+    /** Reports why a router is about to take over, if there was a previous Master. Runs on the failover path and must be fast. */
     void takes(LiveRouter router, List<VirtualAddress> addresses) {
         LiveRouter.LastAdvert last = router.lastAdvert();
         if (last == null || addresses.isEmpty() || owned.contains(router.name())) {
@@ -60,7 +54,7 @@ final class RouterNews {
                 Map.of(Figure.SILENT_MS, TimeUnit.NANOSECONDS.toMillis(silentNs)));
     }
 
-    /** The kernel has them now. */
+    /** Reports that the addresses have been added. */
     void holds(LiveRouter router, List<VirtualAddress> addresses) {
         if (!addresses.isEmpty() && owned.add(router.name())) {
             router.forgetLastAdvert();
@@ -72,7 +66,7 @@ final class RouterNews {
         }
     }
 
-    /** It is in another state. */
+    /** Reports a state change. */
     void entered(LiveRouter router, State from, State to) {
         if (to == State.FAULT) {
             sink.tell(
@@ -82,7 +76,7 @@ final class RouterNews {
         } else if (from == State.MASTER) {
             sink.tell(EventKind.ADDRESS_GIVEN_UP, router.name(), "");
         } else if (to == State.BACKUP) {
-            // what was heard before says nothing of who has the addresses now
+            // Earlier adverts do not identify the current Master.
             router.forgetLastAdvert();
         }
         if (to != State.MASTER) {
@@ -90,7 +84,7 @@ final class RouterNews {
         }
     }
 
-    /** It takes no part any more. */
+    /** Reports that a router stopped. */
     void stopped(LiveRouter router, State from) {
         if (from == State.MASTER) {
             sink.tell(EventKind.ADDRESS_GIVEN_UP, router.name(), "");

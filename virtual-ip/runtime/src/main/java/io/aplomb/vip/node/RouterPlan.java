@@ -10,25 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a configuration asks of the routers, made and checked as a whole before anything is touched.
- * Pure.
- */
+/** Routers and sync groups that a configuration requires, built and validated in full before anything is changed. */
 record RouterPlan(Map<String, Planned> routers, List<SyncGroup> groups) {
 
-    /**
-     * A router to be.
-     *
-     * @param linkName of the interface of its own; null when it has none
-     */
+    /** Planned router. @param linkName the name of its virtual MAC interface, or null */
     record Planned(Instance instance, RouterConfig config, @Nullable String linkName) {}
 
-    /**
-     * That of a configuration.
-     *
-     * @param watchesProxy whether all watch this machine's proxy
-     * @throws IllegalArgumentException for what the reader of configurations should have refused
-     */
+    /** Builds the plan for a configuration. @param watchesProxy whether all routers track the local proxy @throws IllegalArgumentException for errors that the configuration parser should have rejected */
     static RouterPlan of(VrrpConfig config, boolean watchesProxy) {
         Map<String, Planned> routers = new LinkedHashMap<>();
         VirtualMacNames names = VirtualMacNames.of(config);
@@ -43,7 +31,7 @@ record RouterPlan(Map<String, Planned> routers, List<SyncGroup> groups) {
         return new RouterPlan(routers, config.syncGroups());
     }
 
-    /** The group of that name with exactly these members. */
+    /** Returns whether the plan has a group with the same name and members. */
     boolean keeps(SyncGroup group) {
         return group(group.name())
                 .filter(each -> each.members().equals(group.members()))

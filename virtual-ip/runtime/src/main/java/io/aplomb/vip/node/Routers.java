@@ -24,12 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The routers that run, alone or in groups: events go to the state machine that shall have them,
- * what it answers to {@link Effects}. A {@link RouterPlan} changes them in two steps, {@link
- * #prepare} and {@link #carryOut}, with a look at the network after each. On the thread of the
- * {@link VrrpNode}.
- */
+/** Set of running routers and sync groups. Dispatches events to the right state machine and passes the resulting effects to {@link Effects}. A {@link RouterPlan} is applied in two steps, {@link #prepare} and {@link #carryOut}, each followed by a rescan of the network. Confined to the thread of the {@link VrrpNode}. */
 final class Routers {
 
     private final Map<String, LiveRouter> byName = new LinkedHashMap<>();
@@ -39,7 +34,7 @@ final class Routers {
     private final Map<String, TrackStatus> known = new LinkedHashMap<>();
     private final Effects effects;
 
-    /** A group as configured, and its members. */
+    /** Running sync group with its configuration. */
     record LiveGroup(SyncGroup config, io.aplomb.vip.vrrp.router.SyncGroup members) {}
 
     Routers(Effects effects) {
@@ -54,7 +49,7 @@ final class Routers {
         return List.copyOf(groups.values());
     }
 
-    /** What is known of all that is watched, by the name of {@link RouterConfigs#itemName}. */
+    /** Returns the statuses of all tracked items, keyed by {@link RouterConfigs#itemName}. */
     Map<String, TrackStatus> known() {
         return Map.copyOf(known);
     }
@@ -67,7 +62,7 @@ final class Routers {
         return descriptors;
     }
 
-    /** When the first timer is due; {@link Long#MAX_VALUE} for none. */
+    /** Returns the earliest timer deadline, or {@link Long#MAX_VALUE} if there is none. */
     long nextTimerNs() {
         long next = Long.MAX_VALUE;
         for (LiveRouter router : byName.values()) {
@@ -76,12 +71,9 @@ final class Routers {
         return next;
     }
 
-    // A change of the configuration; the start is one from nothing.
+    // Configuration changes. Startup is a change from an empty configuration.
 
-    /**
-     * Ends what is not in the plan, and adds what is new, not started yet. The rest goes on; groups
-     * whose members change let them go.
-     */
+    /** Stops the routers that are not in the plan and creates the new ones without starting them. Dissolves the groups whose members change. */
     void prepare(RouterPlan plan, Network network, long nowNs) {
         formerGroups.clear();
         for (LiveGroup group : groups()) {
@@ -148,7 +140,7 @@ final class Routers {
         return router;
     }
 
-    /** Starts what is new, and has the others go on as planned. */
+    /** Starts the new routers and groups, and reloads the others. */
     void carryOut(RouterPlan plan, long nowNs) {
         for (SyncGroup group : plan.groups()) {
             LiveGroup former = groups.get(group.name());
@@ -168,7 +160,7 @@ final class Routers {
             }
         }
         known.forEach((item, status) -> toAll(new Event.TrackedChanged(item, status), nowNs));
-        // An address may have gone from one router to another, or have another label now.
+        // An address may have moved to another router or changed its label.
         byName.values().forEach(effects::restore);
     }
 
@@ -192,7 +184,7 @@ final class Routers {
         }
     }
 
-    /** The pipes hear how all stand. */
+    /** Writes all current states to the FIFOs. */
     void tellStates() {
         byName.values().forEach(effects::tellState);
         for (LiveGroup group : groups()) {
@@ -202,23 +194,19 @@ final class Routers {
 
     // Events.
 
-    /** Something watched stands like this now. */
+    /** Records the status of a tracked item. */
     void tracked(String item, TrackStatus status, long nowNs) {
         if (!status.equals(known.put(item, status))) {
             toAll(new Event.TrackedChanged(item, status), nowNs);
         }
     }
 
-    /** Only these are watched besides interfaces. */
+    /** Forgets the statuses of items that are not listed, except interfaces. */
     void retain(List<String> items) {
         known.keySet().removeIf(item -> !RouterConfigs.isInterface(item) && !items.contains(item));
     }
 
-    /**
-     * Has a Master hand over, and with it its whole group.
-     *
-     * @return how it stood before; empty where there is none of that name, or it is not Master
-     */
+    /** Makes a Master hand over, together with its sync group. @return its status before the handover, or empty if it does not exist or is not Master */
     Optional<RouterStatus> handOver(String name, long nowNs) {
         LiveRouter router = byName.get(name);
         if (router == null || router.router().state() != State.MASTER) {
@@ -234,12 +222,12 @@ final class Routers {
         return Optional.of(before);
     }
 
-    /** Empty where there is none of that name. */
+    /** Returns the status of the named router, or empty if it does not exist. */
     Optional<RouterStatus> status(String name) {
         return Optional.ofNullable(byName.get(name)).map(router -> router.router().status());
     }
 
-    /** For every router that takes notice. */
+    /** Sends an event to all routers. */
     private void toAll(Event event, long nowNs) {
         byName.values().forEach(router -> to(router, event, nowNs));
     }
@@ -268,7 +256,7 @@ final class Routers {
         }
     }
 
-    /** Takes the adverts that wait on these descriptors. */
+    /** Processes the pending adverts on the ready descriptors. */
     void receive(List<Integer> ready, long nowNs) throws SystemCallException {
         for (LiveRouter router : byName.values()) {
             boolean waits =
@@ -282,11 +270,11 @@ final class Routers {
         }
     }
 
-    /** Tells every router whose time has come. */
+    /** Fires the timers that are due. */
     void expire(long nowNs) {
         for (LiveRouter router : byName.values()) {
             if (router.router().nextTimerNs() <= nowNs) {
-                // Those that are not due are passed over by the state machine.
+                // The state machine ignores the timers that are not due.
                 for (Timer timer : Timer.values()) {
                     to(router, new Event.TimerExpired(timer), nowNs);
                 }
@@ -294,9 +282,9 @@ final class Routers {
         }
     }
 
-    // The network.
+    // Network state.
 
-    /** Makes the interfaces of routers with a MAC address of their own; whether there were any. */
+    /** Creates missing virtual MAC interfaces, and returns whether any was created. */
     boolean ensureVirtualLinks(Network network, List<Link> links) {
         boolean made = false;
         for (LiveRouter router : byName.values()) {
@@ -310,7 +298,7 @@ final class Routers {
         byName.values().forEach(router -> router.removeVirtualLink(network));
     }
 
-    /** The machine's interfaces and addresses are these now. */
+    /** Updates all routers from the current interfaces and addresses. */
     void look(List<Link> links, List<InterfaceAddress> addresses, long nowNs) {
         for (LiveRouter router : byName.values()) {
             router.look(links);
@@ -340,7 +328,7 @@ final class Routers {
         return name.equals(item) && link.up() && link.running();
     }
 
-    /** Somebody took an address away that a router holds. */
+    /** Reports that a held address was removed externally. */
     void lost(VirtualAddress address, long nowNs) {
         toAll(new Event.AddressesLost(List.of(address)), nowNs);
     }

@@ -16,25 +16,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * News of processes by looking at /proc again and again, for where the kernel does not report: in
- * containers and network namespaces. The end of a process of interest is known at once all the
- * same, by a descriptor of it; a new one within {@link #INTERVAL_NS}.
- *
- * <p>Reading each process each time would cost a busy machine some per cent of a processor. A young
- * process may still become another program, so it is told as changed each time; an old one only now
- * and then.
- */
+/** Process source that scans /proc periodically, for containers and network namespaces in which the kernel sends no process events. The exit of a followed process is still detected immediately through a pidfd, and a new process within {@link #INTERVAL_NS}. <p>Reading every process on every scan would cost several percent of a CPU on a busy machine. A new process may still call exec, so it is reported as changed on every scan, and an older one only occasionally. */
 final class ScannedProcesses implements ProcessSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScannedProcesses.class);
 
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A program that starts another in its place does so soon. */
+    /** Number of scans for which a process counts as new. A process that calls exec usually does so early. */
     private static final int YOUNG_SCANS = 20;
 
-    /** So often an old process is looked at, too: 5 s. */
+    /** Number of scans between checks of an older process, which amounts to 5 s. */
     private static final int OLD_SCANS = 50;
 
     private final Map<Integer, Integer> scansSeen = new HashMap<>();
@@ -111,7 +103,7 @@ final class ScannedProcesses implements ProcessSource {
 
     @Override
     public String description() {
-        return "looked for every %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(INTERVAL_NS));
+        return "scanned every %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(INTERVAL_NS));
     }
 
     @Override

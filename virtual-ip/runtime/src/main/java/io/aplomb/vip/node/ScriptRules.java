@@ -15,15 +15,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who runs a script, and which ones are not run at all: those that are not there, of users who are
- * not there, and with {@code enable_script_security} those that run as root although others can
- * change them or a folder on the way to them. As keepalived 2.2.7 judges. From any thread.
- *
- * @param defaultUser {@code script_user}; null for {@code keepalived_script} if that user exists,
- *     else this process's own
- * @param security {@code enable_script_security}
- */
+/** Policy that selects the user for a script and decides whether it may run, following keepalived 2.2.7. A script is rejected if it or its user does not exist or, with {@code enable_script_security}, if it would run as root while other users can modify it or a parent directory. Thread-safe. @param defaultUser {@code script_user}; if null, {@code keepalived_script} if that user exists, otherwise this process's user @param security {@code enable_script_security} */
 record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
 
     static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -34,16 +26,12 @@ record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
     private static final int GROUP_WRITES = 0020;
     private static final int STICKY = 01000;
 
-    /** Numbers of who runs a script. */
+    /** UID and GID under which a script runs. */
     record Identity(int user, int group) {
         static final Identity ROOT = new Identity(ScriptRules.ROOT, ScriptRules.ROOT);
     }
 
-    /**
-     * Who runs a script; empty for this process's own user.
-     *
-     * @throws IOException that says why nobody may
-     */
+    /** Returns the identity for a script, or empty for this process's user. @throws IOException if no valid user or group can be determined */
     Optional<Identity> identity(Script script) throws IOException {
         ScriptUser named = script.user() == null ? defaultUser : script.user();
         if (Processes.getuid() != ROOT) {
@@ -52,7 +40,7 @@ record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
         if (named == null && Accounts.user(USUAL_USER).isEmpty()) {
             if (security) {
                 throw new IOException(
-                        "nobody is named to run it: write script_user, or make the user "
+                        "no user is configured to run it: set script_user, or create the user "
                                 + USUAL_USER);
             }
             return Optional.empty();
@@ -69,11 +57,11 @@ record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
                         own.orElseThrow(() -> new IOException("there is no group " + group))));
     }
 
-    /** Why a script is not run; empty when it is. */
+    /** Returns the reason why a script cannot run, or empty if it can. */
     Optional<String> objection(Script script) {
         try {
             if (program(script).isEmpty()) {
-                return Optional.of(script.program() + " is not there");
+                return Optional.of(script.program() + " does not exist");
             }
             return objection(script, identity(script));
         } catch (IOException refused) {
@@ -81,7 +69,7 @@ record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
         }
     }
 
-    /** Why it must not be run by somebody whose {@link #identity} is known. */
+    /** Returns the reason why a script must not run under an already resolved {@link #identity}, if any. */
     Optional<String> objection(Script script, Optional<Identity> who) throws IOException {
         boolean asRoot = who.map(each -> each.user() == ROOT).orElse(isRoot());
         Optional<Path> program = program(script);
@@ -103,11 +91,11 @@ record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
         return places.filter(Files::isRegularFile).findFirst();
     }
 
-    /** Every folder on the way counts: who may rename one may put another in its place. */
+    /** Checks every parent directory too, because a user who can rename one can replace it. */
     private static Optional<String> insecure(Path program) throws IOException {
         for (Path part = program.toRealPath(); part != null; part = part.getParent()) {
             if (othersMayChange(part)) {
-                return Optional.of("it would run as root, and others than root can change " + part);
+                return Optional.of("it would run as root, and users other than root can modify " + part);
             }
         }
         return Optional.empty();
@@ -119,7 +107,7 @@ record ScriptRules(@Nullable ScriptUser defaultUser, boolean security) {
         int mode = number(facts, "mode");
         boolean sticky = Files.isDirectory(part) && (mode & STICKY) != 0;
         int owner = number(facts, "uid");
-        // In an ordinary user's own namespace root's files belong to a number that is not there.
+        // In an unprivileged user namespace, root's files belong to an unmapped UID.
         return (owner != ROOT && IdMap.users().has(owner))
                 || (number(facts, "gid") != ROOT && (mode & GROUP_WRITES) != 0)
                 || ((mode & OTHERS_WRITE) != 0 && !sticky);

@@ -11,36 +11,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the configuration's scripts as the users they name, without a shell in between. What they
- * print is thrown away, as keepalived does. Safe for many threads; each call waits on its own.
- */
+/** Runner for configured scripts. Executes each directly, without a shell, as its configured user, and discards its output as keepalived does. Thread-safe; each call blocks its own thread. */
 public final class ScriptRunner {
 
     private final ScriptRules rules;
 
-    /** Users are looked up once, lest a directory server that is away makes a check fail. */
+    /** Cache of user lookups, so that an unavailable directory server does not make checks fail. */
     private final Map<Script, Optional<ScriptRules.Identity>> identities =
             new ConcurrentHashMap<>();
 
-    /**
-     * @param defaultUser of scripts that name nobody; null for {@code keepalived_script} if that
-     *     user exists, else this process's own
-     * @param security whether nothing runs as root that others can change
-     */
+    /** Creates a runner. @param defaultUser the user for scripts that specify none; if null, {@code keepalived_script} if that user exists, otherwise this process's user @param security whether to refuse to run scripts as root that other users can modify */
     public ScriptRunner(@Nullable ScriptUser defaultUser, boolean security) {
         this.rules = new ScriptRules(defaultUser, security);
     }
 
-    /** How a run ended. */
+    /** Result of a run. */
     public sealed interface Outcome {
 
         boolean isSuccess();
 
-        /** For people. */
+        /** Returns a description for the log. */
         String text();
 
-        /** It ended by itself. */
+        /** The script exited. */
         record Ended(int status) implements Outcome {
             @Override
             public boolean isSuccess() {
@@ -53,7 +46,7 @@ public final class ScriptRunner {
             }
         }
 
-        /** It took too long and was killed. */
+        /** The script exceeded its time limit and was killed. */
         record TimedOut(long limitNs) implements Outcome {
             @Override
             public boolean isSuccess() {
@@ -62,11 +55,11 @@ public final class ScriptRunner {
 
             @Override
             public String text() {
-                return "not done after " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms";
+                return "timed out after " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms";
             }
         }
 
-        /** It could not be started. */
+        /** The script could not be started. */
         record NotStarted(String reason) implements Outcome {
             @Override
             public boolean isSuccess() {
@@ -80,11 +73,7 @@ public final class ScriptRunner {
         }
     }
 
-    /**
-     * Runs a script and waits for its end.
-     *
-     * @param limitNs after which it and what it started are killed
-     */
+    /** Runs a script and waits for it to exit. @param limitNs time after which the script and its descendants are killed */
     public Outcome run(Script script, long limitNs, String... moreArguments)
             throws InterruptedException {
         Process process;
@@ -133,9 +122,7 @@ public final class ScriptRunner {
         return known;
     }
 
-    /**
-     * setpriv(1) of util-linux changes the user and becomes the script: no process stays between.
-     */
+    /** Returns the command prefix that switches user. setpriv(1) from util-linux execs the script, so no intermediate process remains. */
     private static List<String> become(ScriptRules.Identity who) {
         return who.equals(ScriptRules.Identity.ROOT)
                 ? List.of()

@@ -7,19 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Which changes of state are worth an e-mail, and what it says: the words of keepalived 2.2.7,
- * which people have filters for. A state told last is not told again. For one thread.
- */
+/** Builder of the e-mails for state changes. The text is that of keepalived 2.2.7, so that existing mail filters keep working. The same state is not reported twice in a row. Not thread-safe. */
 final class StateLetters {
 
     private final Map<String, State> last = new HashMap<>();
 
-    /**
-     * The letter on a change, if there shall be one.
-     *
-     * @param faults whether the fault state is worth one
-     */
+    /** Returns the e-mail for a state change, if one is due. @param faults whether the fault state is reported */
     Optional<Letter> on(Subject subject, String name, State state, boolean faults) {
         if (state == State.INITIALIZE || (state == State.FAULT && !faults)) {
             return Optional.empty();

@@ -4,23 +4,19 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The number in the text of a tracked file, as strtol(3) of base 0 reads it in keepalived: blanks,
- * a sign, then {@code 0x} and hexadecimal digits, {@code 0} and octal ones, or decimal ones; what
- * follows does not matter. Pure.
- */
+/** Parser for the value in a tracked file, equivalent to keepalived's strtol(3) with base 0: optional whitespace and sign, then a hexadecimal ({@code 0x}), octal ({@code 0}) or decimal number. Trailing text is ignored. */
 final class TrackedNumber {
 
     private static final Pattern NUMBER =
             Pattern.compile(
                     "\\s*([+-]?)(?:0[xX]([0-9a-fA-F]+)|(0[0-7]*)|([1-9][0-9]*)).*", Pattern.DOTALL);
 
-    /** No number of more digits is an int. */
+    /** A number with more digits cannot fit in an int. */
     private static final int MOST_DIGITS = 12;
 
     private TrackedNumber() {}
 
-    /** The number; 0 for a text that begins with none; empty when it is no int. */
+    /** Returns the number, 0 if the text does not start with one, or empty if it does not fit in an int. */
     static OptionalInt of(String text) {
         Matcher matcher = NUMBER.matcher(text);
         if (!matcher.matches()) {

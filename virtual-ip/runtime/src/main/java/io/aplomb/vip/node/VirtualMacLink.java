@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The interface with the virtual router's MAC address, {@code use_vmac}: a macvlan on top of the
- * instance's own, made when that appears and removed at the end. Neighbours then have nothing to
- * learn at a takeover but the switches' ports (RFC 9568 section 7.3). On the protocol's thread.
- */
+/** The macvlan interface that carries the virtual router's MAC address for {@code use_vmac}. It is created when the base interface appears and removed at shutdown. After a takeover only the switches need to learn a new port; neighbour caches stay valid (RFC 9568 section 7.3). Confined to the protocol thread. */
 final class VirtualMacLink {
 
     private static final Logger LOG = LoggerFactory.getLogger(VirtualMacLink.class);
@@ -32,7 +28,7 @@ final class VirtualMacLink {
         this.mac = mac;
     }
 
-    /** That of an instance, if it wants one. */
+    /** Returns the virtual MAC interface of an instance, if one is configured. */
     static Optional<VirtualMacLink> of(Instance instance, @Nullable String name) {
         VirtualMac wanted = instance.virtualMac();
         if (wanted == null || name == null) {
@@ -50,21 +46,19 @@ final class VirtualMacLink {
         return name;
     }
 
-    /**
-     * Makes it where it is not there yet.
-     *
-     * @return whether it was made, so that the machine's interfaces are others now
-     */
+    /** Creates the interface if it does not exist. @return whether it was created, in which case the caller must reload the list of interfaces */
     boolean ensure(Network network, List<Link> links, Link base) {
         if (links.stream().anyMatch(link -> link.name().equals(name))) {
             return false;
         }
         try {
-            // The address the kernel would give it is that of every machine's: a duplicate.
+            // Disable address generation, because every machine would derive the same link-local
+            // address.
             set("ipv6", "default", "addr_gen_mode", "1");
             network.addMacvlan(name, base.index(), mac);
             set("ipv6", "default", "addr_gen_mode", "0");
-            // Only the interface that bears an address answers for it, with its own MAC.
+            // Only the interface that has an address may answer ARP for it, with its own MAC
+            // address.
             set("ipv4", name, "arp_ignore", "1");
             set("ipv4", name, "rp_filter", "0");
             set("ipv4", name, "accept_local", "1");
@@ -72,7 +66,7 @@ final class VirtualMacLink {
             set("ipv4", base.name(), "arp_filter", "1");
             return true;
         } catch (SystemCallException refused) {
-            LOG.error("use_vmac: cannot make {}: {}", name, refused.getMessage());
+            LOG.error("use_vmac: cannot create {}: {}", name, refused.getMessage());
             return false;
         }
     }

@@ -11,12 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Names of the interfaces of {@code use_vmac}, no two alike: the one that is configured, or {@code
- * vrrp.51}. Where another instance has that already (the router id of another interface, or of the
- * other family) a number is in it, as keepalived 2.2.7 counts: {@code vrrp1.51}, {@code vrrp2.51};
- * with IPv6 {@code vrrp6.51} first. Pure.
- */
+/** Allocator of unique interface names for {@code use_vmac}: the configured name, or one such as {@code vrrp.51}. If an instance with the same VRID on another interface or family has that name, a number is inserted as in keepalived 2.2.7: {@code vrrp1.51}, {@code vrrp2.51}, and for IPv6 {@code vrrp6.51} first. */
 final class VirtualMacNames {
 
     private static final int PREFERRED_OF_V6 = 6;
@@ -24,12 +19,7 @@ final class VirtualMacNames {
     private final String prefix;
     private final Set<String> taken = new HashSet<>();
 
-    /**
-     * Those of a configuration.
-     *
-     * @param prefix {@code vrrp} unless configured
-     * @param configured those that are written in it
-     */
+    /** Creates an allocator. @param prefix {@code vrrp} by default @param configured the explicitly configured names */
     VirtualMacNames(String prefix, Collection<String> configured) {
         this.prefix = prefix;
         taken.addAll(configured);
@@ -44,7 +34,7 @@ final class VirtualMacNames {
         return new VirtualMacNames(config.global().vmacPrefix(), configured);
     }
 
-    /** That of an instance, to be asked for in the order of the configuration; null for none. */
+    /** Returns the name for an instance, or null if it has no virtual MAC. Must be called in configuration order. */
     @Nullable String next(Instance instance) {
         VirtualMac wanted = instance.virtualMac();
         if (wanted == null || wanted.interfaceName() != null) {

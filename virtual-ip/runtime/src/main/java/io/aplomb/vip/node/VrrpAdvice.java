@@ -9,21 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What an operator should know about a configuration before it surprises him. Pure. */
+/** Advice on the priorities and weights of a complete configuration. Has no side effects. */
 public final class VrrpAdvice {
 
     private VrrpAdvice() {}
 
-    /** In the order of the instances, where nothing is known of the other machines' priorities. */
+    /** Returns the advice in instance order, without knowledge of the peers' priorities. */
     public static List<Advice> about(VrrpConfig config) {
         return about(config, Map.of());
     }
 
-    /**
-     * The same with what is known of the others.
-     *
-     * @param peers by the number of their virtual router
-     */
+    /** Returns the advice, taking the peers' priorities into account. @param peers priorities by VRID */
     public static List<Advice> about(VrrpConfig config, Map<Integer, PeerPriorities> peers) {
         List<Advice> all = new ArrayList<>();
         int autoPriority = config.global().scheduling().maxAutoPriority();
@@ -31,7 +27,7 @@ public final class VrrpAdvice {
             all.add(WeightAdvice.aboutAutoPriority(autoPriority));
         }
         for (Instance instance : config.instances()) {
-            // Weights that a group does not count are 0 in its members already.
+            // Weights that a group ignores have already been removed from its members.
             all.addAll(
                     WeightAdvice.about(
                             RouterConfigs.of(config, instance, false),
@@ -41,7 +37,7 @@ public final class VrrpAdvice {
         return all;
     }
 
-    /** The priority that an instance tells while all that it watches is well. */
+    /** Returns the priority that an instance advertises while all its tracked items are up. */
     public static int healthyPriority(VrrpConfig config, Instance instance) {
         return WeightAdvice.healthyPriority(RouterConfigs.of(config, instance, false));
     }

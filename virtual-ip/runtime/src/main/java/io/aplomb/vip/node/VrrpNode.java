@@ -32,23 +32,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * All virtual routers of a machine: one thread that waits for adverts, reports of the kernel,
- * timers and what others tell it, gives them to the state machines of module {@code vrrp}, and does
- * what these ask for. Nothing on it waits for anything else; checks and scripts have threads of
- * their own.
- */
+/** Runtime for all virtual routers of a machine. One protocol thread waits for adverts, kernel events, timers and tasks from other threads, feeds them to the state machines of the {@code vrrp} module and executes the effects. It never blocks on anything else; checks and scripts have their own threads. */
 public final class VrrpNode implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VrrpNode.class);
 
-    /** Held addresses are renewed that often; their lifetime is longer by a good margin. */
+    /** Interval for renewing the held addresses, well below their lifetime. */
     private static final long RENEWAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int REAL_TIME_PRIORITY = 50;
     private static final long STOP_PATIENCE_S = 10;
 
-    /** Adverts may be 40 s apart; who asks does not wait that long. */
+    /** Maximum wait for the result of a handover. Adverts may be 40 s apart, which is too long for a caller. */
     private static final long HAND_OVER_PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long HAND_OVER_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -64,10 +59,10 @@ public final class VrrpNode implements Closeable {
     private final Optional<Path> proxy;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    // Of the thread that starts, reloads and closes.
+    // Confined to the thread that starts, reloads and closes the node.
     private Watches watches;
 
-    // Of the protocol's thread.
+    // Confined to the protocol thread.
     private VrrpConfig config;
     private boolean stopping;
     private long renewAtNs;
@@ -96,7 +91,7 @@ public final class VrrpNode implements Closeable {
         this.watches = watches(config, runner, Map.of());
     }
 
-    /** What is watched is told to the protocol's thread, until others take its place. */
+    /** Creates the trackers. Their results go to the protocol thread until the configuration is replaced. */
     private Watches watches(VrrpConfig of, ScriptRunner runner, Map<String, TrackStatus> known)
             throws SystemCallException {
         return new Watches(
@@ -113,16 +108,7 @@ public final class VrrpNode implements Closeable {
                                 }));
     }
 
-    /**
-     * Starts: removes what a killed predecessor left, then runs all instances.
-     *
-     * @param proxy the runtime socket of this machine's {@code aplomb proxy}, when all instances
-     *     shall give their addresses up while that does not serve
-     * @param news is told who takes which addresses, and why
-     * @throws IOException a {@link SystemCallException} EPERM without CAP_NET_ADMIN and
-     *     CAP_NET_RAW; EPROTONOSUPPORT or EOPNOTSUPP when no_accept is asked for and the kernel has
-     *     no nf_tables; or when /proc is not there and processes are to be watched
-     */
+    /** Removes what a killed predecessor left and starts all instances. @param proxy the runtime socket of the local {@code aplomb proxy}, if all instances should release their addresses while it is down @param news receives the takeover events @throws IOException a {@link SystemCallException} with EPERM if CAP_NET_ADMIN or CAP_NET_RAW is missing, or with EPROTONOSUPPORT or EOPNOTSUPP if {@code no_accept} is configured and the kernel lacks nf_tables; also if processes are tracked and /proc is unavailable */
     public static VrrpNode start(VrrpConfig config, Optional<Path> proxy, EventSink news)
             throws IOException {
         RouterPlan plan = RouterPlan.of(config, proxy.isPresent());
@@ -143,14 +129,7 @@ public final class VrrpNode implements Closeable {
         return node;
     }
 
-    /**
-     * Goes on with another configuration: what is the same stays, instances that are changed are
-     * adjusted in place, new ones start and deleted ones end. For the thread that started; waits
-     * until it is done.
-     *
-     * @throws IOException when what is to be watched cannot be, and nothing was changed; or when
-     *     the kernel refused half way, which ends the node
-     */
+    /** Applies a new configuration and waits for completion. Changed instances are updated in place, new ones start and deleted ones stop. Must be called on the thread that started the node. @throws IOException if tracking cannot be set up, in which case nothing changes, or if a kernel call fails partway, which stops the node */
     public void reload(VrrpConfig next) throws IOException {
         RouterPlan plan = RouterPlan.of(next, proxy.isPresent());
         ScriptRunner runner =
@@ -164,11 +143,7 @@ public final class VrrpNode implements Closeable {
         watches.start(false);
     }
 
-    /**
-     * How all stands. From any thread but the protocol's; waits for that.
-     *
-     * @throws SystemCallException when the kernel does not tell its interfaces
-     */
+    /** Returns a status snapshot. Waits for the protocol thread and must not be called on it. @throws SystemCallException if the interfaces cannot be listed */
     public NodeReport report() throws SystemCallException {
         return ask(
                 () ->
@@ -189,13 +164,7 @@ public final class VrrpNode implements Closeable {
                                 TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())));
     }
 
-    /**
-     * Has this machine hand a virtual IP over: it resigns, and stays back until another machine has
-     * it, or none has taken it for longer than any would need. From any thread but the protocol's;
-     * waits for what comes of it.
-     *
-     * @return empty where no router of that name is Master here
-     */
+    /** Hands a virtual IP over and waits for the result. The router resigns and stays Backup until another machine takes over or any Backup would have done so. Must not be called on the protocol thread. @return empty if no router of that name is Master here */
     public Optional<HandOver> handOver(String name) throws SystemCallException {
         long beginNs = now();
         Optional<RouterStatus> before = ask(() -> routers.handOver(name, now()));
@@ -213,22 +182,22 @@ public final class VrrpNode implements Closeable {
         return Optional.of(new HandOver(HandOver.Result.UNKNOWN, "", now() - beginNs));
     }
 
-    /** Runs a task when the node has ended, whether asked to or by a fault. */
+    /** Registers a task to run when the node stops, whether on request or after a failure. */
     public void onEnd(Runnable task) {
         var _ = ended.thenRun(task);
     }
 
-    /** Has the thread of the protocol do something. From any thread. */
+    /** Submits a task to the protocol thread. Thread-safe. */
     private void tell(Runnable what) {
         told.add(what);
         try {
             poller.wake();
         } catch (SystemCallException ended) {
-            LOG.debug("the protocol has ended: {}", ended.getMessage());
+            LOG.debug("the protocol thread has stopped: {}", ended.getMessage());
         }
     }
 
-    /** Has the protocol's thread answer. From any other. */
+    /** Runs a task on the protocol thread and waits for its result. Must be called from another thread. */
     private <T> T ask(SystemCall<T> question) throws SystemCallException {
         CompletableFuture<T> answer = new CompletableFuture<>();
         tell(
@@ -249,7 +218,7 @@ public final class VrrpNode implements Closeable {
         }
     }
 
-    /** A question that asks the kernel. */
+    /** Task that may fail with a kernel error. */
     private interface SystemCall<T> {
         T answer() throws SystemCallException;
     }
@@ -278,7 +247,7 @@ public final class VrrpNode implements Closeable {
         }
     }
 
-    /** A change that fails half way ends the node: what runs would be neither this nor that. */
+    /** Applies a reload. A failure partway stops the node, because its state would match neither configuration. */
     private boolean changed(VrrpConfig next, RouterPlan plan) throws SystemCallException {
         boolean done = false;
         try {
@@ -290,7 +259,7 @@ public final class VrrpNode implements Closeable {
         return done;
     }
 
-    /** The start, and each reload. */
+    /** Applies a configuration at startup or on reload. */
     private void change(VrrpConfig next, RouterPlan plan) throws SystemCallException {
         boolean first = next == config;
         boolean priority = !next.global().scheduling().equals(config.global().scheduling());
@@ -301,7 +270,7 @@ public final class VrrpNode implements Closeable {
         routers.retain(RouterConfigs.watchedItems(next));
         routers.prepare(plan, network, now());
         look();
-        // What is watched counts from the first moment on.
+        // Apply the initial tracking results before the routers start.
         hearWhatWasTold();
         routers.carryOut(plan, now());
         look();
@@ -324,7 +293,7 @@ public final class VrrpNode implements Closeable {
         descriptors.add(events.fd());
         long dueNs = Math.min(routers.nextTimerNs(), renewAtNs);
         List<Integer> ready = poller.await(descriptors, Math.max(0, dueNs - now()));
-        // Adverts before timers: a Master heard in time is not dead.
+        // Process adverts before timers, so that a timely advert prevents a takeover.
         routers.receive(ready, now());
         if (ready.contains(events.fd())) {
             heardFromKernel(events.take());
@@ -367,7 +336,7 @@ public final class VrrpNode implements Closeable {
         }
     }
 
-    /** Looks at interfaces and addresses anew: always right, whatever reports were lost. */
+    /** Reloads all interfaces and addresses, which is correct even if events were lost. */
     private void look() throws SystemCallException {
         List<Link> links = network.links();
         if (routers.ensureVirtualLinks(network, links)) {
@@ -381,7 +350,7 @@ public final class VrrpNode implements Closeable {
         return System.nanoTime();
     }
 
-    /** Gives all addresses up with a last advert, and waits until that is done. */
+    /** Releases all addresses with a priority 0 advert and waits for the protocol thread to stop. */
     @Override
     public void close() {
         tell(() -> stopping = true);

@@ -17,25 +17,14 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All that a configuration has watched besides interfaces: scripts, files, processes. Each has a
- * thread of its own; what nobody tracks costs nothing but is watched all the same, as in
- * keepalived.
- */
+/** Trackers for a configuration's scripts, files and processes and for the local proxy, each with its own thread. As in keepalived, items are checked even if no instance references them. */
 final class Watches implements Closeable {
 
     private final List<Thread> checks = new ArrayList<>();
     private final @Nullable FileWatch files;
     private final @Nullable ProcessWatch processes;
 
-    /**
-     * Makes them; nothing is watched before {@link #start}.
-     *
-     * @param proxy the runtime socket of this machine's proxy, when that is watched
-     * @param known what was found before a reload, by the name of {@link RouterConfigs#itemName}
-     * @param listener told of every change, by the name of {@link RouterConfigs#itemName}; from any
-     *     thread
-     */
+    /** Creates the trackers without starting them. @param proxy the runtime socket of the local proxy, if it is tracked @param known the statuses before a reload, keyed by {@link RouterConfigs#itemName} @param listener notified of each change, with the {@link RouterConfigs#itemName}, on any thread */
     Watches(
             VrrpConfig config,
             ScriptRunner runner,
@@ -74,7 +63,8 @@ final class Watches implements Closeable {
                         new ProxyQuestion(socket),
                         known.getOrDefault(RouterConfigs.PROXY, TrackStatus.UNKNOWN),
                         status -> listener.accept(RouterConfigs.PROXY, status));
-        // Waiting in a selector holds the thread, which a virtual one has not got.
+        // Use a platform thread, because waiting in a selector would occupy a virtual thread's
+        // carrier.
         return Thread.ofPlatform().daemon().name("watch-proxy").unstarted(watch);
     }
 
@@ -83,11 +73,7 @@ final class Watches implements Closeable {
         return (name, status) -> listener.accept(RouterConfigs.itemName(kind, name), status);
     }
 
-    /**
-     * Tells how files and processes stand, on this thread, and begins to watch.
-     *
-     * @param first at the start of the program, not after a reload
-     */
+    /** Reports the initial status of files and processes on the calling thread, and starts all trackers. @param first true at startup, false after a reload */
     void start(boolean first) throws IOException {
         if (files != null) {
             files.start(first);
@@ -98,7 +84,7 @@ final class Watches implements Closeable {
         checks.forEach(Thread::start);
     }
 
-    /** Ends all; a change under way may still be told. */
+    /** Stops all trackers. A change in progress may still be reported. */
     @Override
     public void close() {
         checks.forEach(Thread::interrupt);

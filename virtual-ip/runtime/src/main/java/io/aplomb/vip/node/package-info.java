@@ -1,4 +1,4 @@
-/** Virtual IPs on the real network: adverts, addresses, neighbours, the guard. */
+/** Runtime for virtual IPs: advert sockets, addresses and routes, neighbour announcements, tracking, notifications and cleanup after a crash. */
 @NullMarked
 package io.aplomb.vip.node;
 

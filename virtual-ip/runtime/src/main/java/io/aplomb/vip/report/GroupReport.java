@@ -3,5 +3,5 @@ package io.aplomb.vip.report;
 import io.aplomb.vip.model.SyncGroup;
 import io.aplomb.vip.vrrp.router.State;
 
-/** A sync group at a moment. */
+/** Snapshot of a sync group. */
 public record GroupReport(SyncGroup config, State state) {}

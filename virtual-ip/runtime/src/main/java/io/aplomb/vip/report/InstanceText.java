@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** One instance in {@link KeepalivedData}. */
+/** Formatter for one instance in {@link KeepalivedData}. */
 final class InstanceText {
 
     private final StringBuilder out;

@@ -15,11 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The file that keepalived 2.2.7 writes at SIGUSR1, {@code keepalived.data}: its sections, order
- * and words, for the scripts and exporters that read it. What this program has no counterpart of
- * (socket pool, SNMP, ARP settings to be restored) is left out. A password is not told.
- */
+/** Formatter for {@code keepalived.data}, which keepalived 2.2.7 writes on SIGUSR1. Sections, order and wording match, for the scripts and exporters that parse the file. Parts without a counterpart (socket pool, SNMP, saved ARP settings) and passwords are omitted. */
 public final class KeepalivedData {
 
     private final NodeReport node;
@@ -29,7 +25,7 @@ public final class KeepalivedData {
         this.node = node;
     }
 
-    /** Its text. */
+    /** Returns the file's content. */
     public static String text(NodeReport node, ZoneId zone) {
         KeepalivedData data = new KeepalivedData(node);
         data.global();
@@ -152,14 +148,14 @@ public final class KeepalivedData {
         return "(none)";
     }
 
-    /** A line about a script, when there is one. */
+    /** Appends the line for a script, unless it is null. */
     static void script(StringBuilder out, String what, @Nullable Script script) {
         if (script != null) {
             out.append("   %s script = %s%n".formatted(what, Words.script(script)));
         }
     }
 
-    /** Lines under a heading, when there are any. */
+    /** Appends a heading and its lines, unless there are none. */
     static void list(StringBuilder out, String heading, List<String> lines) {
         if (!lines.isEmpty()) {
             out.append("   ").append(heading).append(" :\n");

@@ -2,12 +2,12 @@ package io.aplomb.vip.report;
 
 import io.aplomb.vip.vrrp.router.Count;
 
-/** The file that keepalived 2.2.7 writes at SIGUSR2: {@code keepalived.stats}. */
+/** Formatter for {@code keepalived.stats}, which keepalived 2.2.7 writes on SIGUSR2. */
 public final class KeepalivedStats {
 
     private KeepalivedStats() {}
 
-    /** Its text. */
+    /** Returns the file's content. */
     public static String text(NodeReport node) {
         StringBuilder out = new StringBuilder();
         node.routers().forEach(router -> out.append(text(router)));

@@ -7,13 +7,7 @@ import io.aplomb.vip.vrrp.track.TrackStatus;
 import java.util.List;
 import java.util.Map;
 
-/**
- * All virtual routers of this machine at a moment. Immutable.
- *
- * @param nowNs that moment, on the clock of {@code RouterStatus.sinceNs}
- * @param wallNs the same in nanoseconds since 1970
- * @param known what is watched, by {@code script NAME}, {@code interface NAME} and so on
- */
+/** Immutable snapshot of all virtual routers of this machine. @param nowNs the time of the snapshot on the clock of {@code RouterStatus.sinceNs} @param wallNs the same time in epoch nanoseconds @param known statuses of the tracked items, keyed by names such as {@code script NAME} and {@code interface NAME} */
 public record NodeReport(
         VrrpConfig config,
         List<RouterReport> routers,
@@ -32,12 +26,12 @@ public record NodeReport(
         addresses = List.copyOf(addresses);
     }
 
-    /** When a router entered its state, in nanoseconds since 1970. */
+    /** Returns the time at which a router entered its state, in epoch nanoseconds. */
     long sinceWallNs(RouterReport router) {
         return wallNs - (nowNs - router.status().sinceNs());
     }
 
-    /** What is known of a script. */
+    /** Returns the status of a tracked script. */
     TrackStatus script(String name) {
         return known.getOrDefault("script " + name, TrackStatus.UNKNOWN);
     }

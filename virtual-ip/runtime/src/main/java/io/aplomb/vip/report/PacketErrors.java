@@ -2,7 +2,7 @@ package io.aplomb.vip.report;
 
 import io.aplomb.vip.vrrp.wire.Discard;
 
-/** The discarded adverts as keepalived sorts them in its statistics. */
+/** Categories of discarded adverts in keepalived's statistics. */
 enum PacketErrors {
     LENGTH("packet_len_err", Discard.TRUNCATED, Discard.TRAILING, Discard.CHECKSUM),
     TTL("ip_ttl_err", Discard.HOP_LIMIT, Discard.PEER_HOP_LIMIT),
@@ -26,7 +26,7 @@ enum PacketErrors {
         this.reasons = reasons;
     }
 
-    /** Its name in keepalived's JSON. */
+    /** Returns the key in keepalived's JSON. */
     String jsonName() {
         return jsonName;
     }

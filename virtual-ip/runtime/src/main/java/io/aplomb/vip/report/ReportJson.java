@@ -11,17 +11,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * The JSON that keepalived 2.2.7 writes at its signal JSON, an array of instances with {@code data}
- * and {@code stats}; and in each a third part, {@code aplomb}, of what keepalived does not tell.
- */
+/** Formatter for the JSON that keepalived 2.2.7 writes on its JSON signal: an array of instances with {@code data} and {@code stats}. Each instance has an additional {@code aplomb} object with Aplomb's own fields. */
 public final class ReportJson {
 
     private static final double NS_PER_S = 1e9;
 
     private ReportJson() {}
 
-    /** One line. */
+    /** Returns the JSON as one line. */
     public static String text(NodeReport node) {
         StringBuilder out = new StringBuilder();
         List<Object> routers = new ArrayList<>();

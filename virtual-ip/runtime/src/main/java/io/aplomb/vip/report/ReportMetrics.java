@@ -7,13 +7,10 @@ import io.aplomb.vip.vrrp.track.TrackStatus;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/**
- * Figures for Prometheus, in its text format. Those that the usual exporter of keepalived tells
- * have the names it gives them, so that dashboards stay; the others begin with {@code aplomb_vrrp}.
- */
+/** Formatter for Prometheus metrics in the text format. Metrics that the common keepalived exporter provides have the same names, so that dashboards keep working; the others start with {@code aplomb_vrrp}. */
 public final class ReportMetrics {
 
-    /** Of the text format. */
+    /** Content type of the Prometheus text format. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final NodeReport node;
@@ -23,7 +20,7 @@ public final class ReportMetrics {
         this.node = node;
     }
 
-    /** The page. */
+    /** Returns the metrics page. */
     public static String text(NodeReport node) {
         ReportMetrics metrics = new ReportMetrics(node);
         metrics.head("keepalived_up", "gauge", "Whether the virtual IPs run.");
@@ -75,11 +72,11 @@ public final class ReportMetrics {
     }
 
     private void own() {
-        head("aplomb_vrrp_effective_priority", "gauge", "What the adverts bear.");
+        head("aplomb_vrrp_effective_priority", "gauge", "Priority sent in adverts.");
         for (RouterReport router : node.routers()) {
             sample("aplomb_vrrp_effective_priority", router, "", router.status().priority());
         }
-        count("split_brains_total", "Times another Master was heard.", Count.SPLIT_BRAINS);
+        count("split_brains_total", "Episodes in which a second Master was detected.", Count.SPLIT_BRAINS);
         count("late_adverts_total", "Adverts sent too late.", Count.LATE_ADVERTS);
         count("faults_total", "Times it went to FAULT.", Count.FAULTS);
         head("aplomb_vrrp_discarded_total", "counter", "Adverts discarded, by reason.");
@@ -132,7 +129,7 @@ public final class ReportMetrics {
                 .append('\n');
     }
 
-    /** What the text format wants in a label's value. */
+    /** Escapes a label value for the Prometheus text format. */
     private static String escaped(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

@@ -10,12 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** How the virtual routers stand, for people: {@code aplomb vrrp --show}. */
+/** Formatter for the status output of {@code aplomb vrrp --show}. */
 public final class ReportText {
 
     private ReportText() {}
 
-    /** Some lines for each router. */
+    /** Returns the status of all routers, sync groups and tracked items. */
     public static String text(NodeReport node) {
         StringBuilder out = new StringBuilder();
         for (RouterReport router : node.routers()) {

@@ -11,12 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A virtual router at a moment.
- *
- * @param source the address it speaks from; null when there is none
- * @param virtualLink the interface of its own; null when it has none
- */
+/** Snapshot of a virtual router. @param source the source address of its adverts, or null @param virtualLink the name of its virtual MAC interface, or null */
 public record RouterReport(
         Instance instance,
         RouterConfig config,
@@ -37,7 +32,7 @@ public record RouterReport(
         return status.state() == State.MASTER;
     }
 
-    /** Where its addresses go that name no interface; empty when it has none. */
+    /** Returns the default interface for its addresses, or an empty string if it has none. */
     String addressInterface() {
         String own = virtualLink == null ? instance.interfaceName() : virtualLink;
         return Objects.requireNonNullElse(own, "");
@@ -47,7 +42,7 @@ public record RouterReport(
         return status.counts().getOrDefault(count, 0L);
     }
 
-    /** Adverts discarded for any of these reasons. */
+    /** Returns the number of adverts discarded for any of these reasons. */
     long discarded(Discard... reasons) {
         long sum = 0;
         for (Discard reason : reasons) {

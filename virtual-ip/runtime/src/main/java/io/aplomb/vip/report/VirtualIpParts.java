@@ -5,12 +5,12 @@ import io.aplomb.vip.vrrp.router.VirtualAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The virtual IPs of this machine as the platform's picture has them. Pure. */
+/** Conversion of this machine's virtual IPs to entries of the platform snapshot. */
 public final class VirtualIpParts {
 
     private VirtualIpParts() {}
 
-    /** All, in the order of the configuration. */
+    /** Returns the entries in configuration order. */
     public static List<VirtualIpPart> of(NodeReport node) {
         return node.routers().stream().map(router -> of(node, router)).toList();
     }

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** The words keepalived uses. */
+/** Formatters for states, times and addresses in keepalived's notation. */
 final class Words {
 
     private static final long NS_PER_S = TimeUnit.SECONDS.toNanos(1);
@@ -23,7 +23,7 @@ final class Words {
         return state == State.INITIALIZE ? "INIT" : state.name();
     }
 
-    /** Number of the state in keepalived's JSON. */
+    /** Returns the state's number in keepalived's JSON. */
     static int stateNumber(State state) {
         return switch (state) {
             case INITIALIZE -> 0;
@@ -33,19 +33,19 @@ final class Words {
         };
     }
 
-    /** {@code 1795270289.143498}. */
+    /** Formats epoch nanoseconds like {@code 1795270289.143498}. */
     static String seconds(long wallNs) {
         long microseconds = TimeUnit.NANOSECONDS.toMicros(wallNs);
         return "%d.%06d".formatted(microseconds / 1_000_000, microseconds % 1_000_000);
     }
 
-    /** {@code 1795270289.143498 (Sat Nov 21 14:11:29.143498 2026)}. */
+    /** Formats epoch nanoseconds like {@code 1795270289.143498 (Sat Nov 21 14:11:29.143498 2026)}. */
     static String moment(long wallNs, ZoneId zone) {
         Instant instant = Instant.ofEpochSecond(wallNs / NS_PER_S, wallNs % NS_PER_S);
         return seconds(wallNs) + " (" + MOMENT.format(instant.atZone(zone)) + ")";
     }
 
-    /** {@code 1 sec}, {@code 100 milli-sec}. */
+    /** Formats a duration like {@code 1 sec} or {@code 100 milli-sec}. */
     static String interval(long ns) {
         return ns % NS_PER_S == 0
                 ? ns / NS_PER_S + " sec"

@@ -1,4 +1,4 @@
-/** How the virtual IPs stand, for people, scripts and monitors. Pure. */
+/** Status snapshots of the virtual IPs, and formatters for text, JSON, Prometheus and keepalived's dump files. */
 @NullMarked
 package io.aplomb.vip.report;
 

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of one balancer, in nft(8)'s words:
+ * Builder of the nftables rules for one balancer. In nft(8) syntax:
  *
  * <pre>
  *   chain SERVICE {
@@ -39,15 +39,15 @@ import org.jspecify.annotations.Nullable;
  *   }
  * </pre>
  *
- * A server's chain and the clients it remembers live as long as the server is there: one that comes
- * back begins without clients, as in IPVS. When its memory is full it serves all the same.
+ * <p>A server's chain and persistence set exist while it is in the pool, so a returning server
+ * starts without clients, as in IPVS. It still receives connections when its set is full.
  */
 final class BalancerRules {
 
-    /** Clients that are remembered, of each server; an entry takes some hundred octets. */
+    /** Maximum number of persistent clients per server. An entry takes a few hundred bytes. */
     private static final int REMEMBERED_CLIENTS = 1 << 20;
 
-    /** Any number, but the same on all machines: a client finds its server after a takeover. */
+    /** Arbitrary, but identical on all machines so that a client keeps its server after a failover. */
     private static final int SEED = 0x0ba1a4ce;
 
     private static final int V4_SOURCE = 12;
@@ -59,7 +59,7 @@ final class BalancerRules {
     private static final int WORD = 4;
     private static final int PORT_BYTES = 2;
 
-    /** An address, and behind it perhaps a port: five words in all. */
+    /** Holds an address, optionally followed by a port: five register slots in total. */
     private static final Register ADDRESS = new Register(0);
 
     private static final Register INDEX = new Register(6);
@@ -93,16 +93,12 @@ final class BalancerRules {
         return "stay-" + chain(server);
     }
 
-    /** Makes the chain, empty. */
+    /** Creates the service's empty chain. */
     void create(Batch batch) {
         batch.addChain(family, table, chain(), null);
     }
 
-    /**
-     * Makes the rules, in place of others.
-     *
-     * @param before whose rules are there; null for none
-     */
+    /** Replaces the rules. @param before the balancer whose rules are installed, or null */
     void fill(Batch batch, @Nullable Balancer before) {
         Map<String, Destination> gone = new HashMap<>();
         if (before != null) {
@@ -226,7 +222,7 @@ final class BalancerRules {
         return new SetElement.Decision(key, bySlot.getOrDefault(slot, new Verdict.Return()));
     }
 
-    /** The client's address as far as it counts. */
+    /** Loads the client's address, masked to the persistence granularity. */
     private List<Expression> client(Persistence persistence) {
         List<Expression> steps = new ArrayList<>();
         steps.add(source());
@@ -281,7 +277,7 @@ final class BalancerRules {
                 Expression.Base.NETWORK, v6 ? V6_SOURCE : V4_SOURCE, addressBytes(), ADDRESS);
     }
 
-    /** The address a packet goes to. */
+    /** Loads the packet's destination address. */
     static Expression destination(Family family, Register to) {
         boolean v6 = family == Family.IP6;
         return new Payload(
@@ -295,13 +291,13 @@ final class BalancerRules {
         return v6 ? V6_BYTES : V4_BYTES;
     }
 
-    /** In the machine's order, as numgen, hash and marks are. */
+    /** Encodes a number in host byte order, as used by numgen, hash and marks. */
     static Bytes number(int value) {
         return Bytes.of(
                 ByteBuffer.allocate(WORD).order(ByteOrder.nativeOrder()).putInt(value).array());
     }
 
-    /** In the network's order, as ranges are. */
+    /** Encodes a number in network byte order, as used by ranges. */
     private static Bytes order(int value) {
         return Bytes.of(ByteBuffer.allocate(WORD).putInt(value).array());
     }

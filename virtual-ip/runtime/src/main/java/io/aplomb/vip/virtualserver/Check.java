@@ -5,23 +5,13 @@ import io.aplomb.vip.model.Checker;
 import java.io.IOException;
 import java.util.OptionalInt;
 
-/** One look at a real server. May wait; on a virtual thread, which an interrupt ends. */
+/** Single health check of a real server. May block; runs on a virtual thread that is stopped by interruption. */
 interface Check {
 
-    /**
-     * Looks.
-     *
-     * @throws IOException when the server cannot be reached, with the reason
-     */
+    /** Runs the check. @throws IOException if the server is unreachable; the message gives the reason */
     Result run() throws IOException, InterruptedException;
 
-    /**
-     * What was found.
-     *
-     * @param text for people
-     * @param status the exit status of a program, which may set a weight ({@link
-     *     VirtualServerState#weightChange}); empty for other checks
-     */
+    /** Result of a check. @param text description for the log @param status a program's exit status, which may set a weight ({@link VirtualServerState#weightChange}); empty for other checks */
     record Result(boolean success, String text, OptionalInt status) {
         static Result good(String text) {
             return new Result(true, text, OptionalInt.empty());
@@ -32,7 +22,7 @@ interface Check {
         }
     }
 
-    /** The keyword of a check, for messages. */
+    /** Returns the configuration keyword of a check, for messages. */
     static String keyword(Checker checker) {
         return switch (checker) {
             case Checker.Tcp _ -> "TCP_CHECK";

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one check again and again, on a virtual thread of its own, until it is interrupted. */
+/** Loop that runs one check periodically on its own virtual thread until interrupted. */
 final class CheckLoop implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckLoop.class);
@@ -26,16 +26,12 @@ final class CheckLoop implements Runnable {
     private final CheckState state;
     private int weightChange;
 
-    /** Told on the thread of the check. */
+    /** Callback invoked on the check's thread. */
     interface Listener {
         void changed(boolean up, int weightChange);
     }
 
-    /**
-     * @param name of server and service, for messages
-     * @param suspended whether the check must not run now ({@code ha_suspend})
-     * @param listener told whenever the check goes up or down or sets another weight
-     */
+    /** Creates the loop. @param name the server and service, for messages @param suspended whether the check is currently suspended ({@code ha_suspend}) @param listener notified when the check goes up or down or changes the weight */
     CheckLoop(
             String name,
             Checker checker,
@@ -66,11 +62,11 @@ final class CheckLoop implements Runnable {
         }
     }
 
-    /** How long to wait for the next look, in nanoseconds. */
+    /** Runs the check once and returns the delay until the next run, in nanoseconds. */
     private long look() throws InterruptedException {
         Result result = result();
         if (Thread.interrupted()) {
-            throw new InterruptedException("the check was ended");
+            throw new InterruptedException("the check was interrupted");
         }
         CheckState.Step step = state.report(result.success());
         log(result, step);

@@ -9,12 +9,12 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Connections of checks, from the address and port they are to come from. */
+/** Factory for check connections, bound to the configured source address and port. */
 final class Connections {
 
     private Connections() {}
 
-    /** Connects within the check's time-out, which also bounds every later wait for octets. */
+    /** Connects within the check's timeout, which also applies to each later read. */
     static Socket open(Target target) throws IOException {
         Socket socket = new Socket();
         try {

@@ -13,19 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * UDP clients of servers that were taken out. To the kernel all packets between two ports are one
- * connection as long as they do not pause for minutes, so a client that never does would stay with
- * a dead server for ever. What it has of them is removed, and the next packet is given to another
- * server. TCP connections end by themselves, and go on while their server answers.
- */
+/** Cleanup of the connection tracking entries for UDP clients of removed servers. The kernel treats UDP packets between two ports as one connection until they pause for minutes, so a busy client would stay with a dead server indefinitely. Deleting its entry sends the next packet to another server. TCP connections are left alone: they end by themselves, and continue while their server responds. */
 final class DepartedServers {
 
     private static final Logger LOG = LoggerFactory.getLogger(DepartedServers.class);
 
     private final List<Departure> departures = new ArrayList<>();
 
-    /** Of one service. */
+    /** Servers removed from one service. */
     private record Departure(Match match, List<Destination> gone) {
 
         boolean concerns(Flow flow) {
@@ -50,11 +45,7 @@ final class DepartedServers {
         }
     }
 
-    /**
-     * Notes what a change takes out.
-     *
-     * @param before null for a service that is new
-     */
+    /** Records the servers that a change removes. @param before null for a new service */
     void add(@Nullable Balancer before, Balancer after) {
         boolean udp =
                 switch (after.match()) {
@@ -73,7 +64,7 @@ final class DepartedServers {
         }
     }
 
-    /** After the change: without it nothing is lost but that such clients wait for their pause. */
+    /** Deletes the entries after the change. If that fails, the clients only move after their next pause. */
     void forget() {
         if (departures.isEmpty()) {
             return;
@@ -86,11 +77,11 @@ final class DepartedServers {
                     int count =
                             flows.forget(
                                     v6, flow -> own.stream().anyMatch(each -> each.concerns(flow)));
-                    LOG.debug("{} UDP clients move on", count);
+                    LOG.debug("deleted connection tracking entries of {} UDP clients", count);
                 }
             }
         } catch (SystemCallException refused) {
-            LOG.warn("UDP clients stay with servers that are gone: {}", refused.getMessage());
+            LOG.warn("cannot move UDP clients away from removed servers: {}", refused.getMessage());
         }
     }
 }

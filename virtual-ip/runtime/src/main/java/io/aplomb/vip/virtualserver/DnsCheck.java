@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** {@code DNS_CHECK}: a question over UDP is answered without an error (RFC 1035 section 4.1). */
+/** {@code DNS_CHECK}: succeeds if a UDP query is answered without an error (RFC 1035 section 4.1). */
 record DnsCheck(Checker.Dns config) implements Check {
 
     private static final int HEADER_BYTES = 12;
@@ -49,14 +49,14 @@ record DnsCheck(Checker.Dns config) implements Check {
 
     static Result judge(int id, ByteBuffer answer) {
         if (answer.remaining() < HEADER_BYTES) {
-            return Result.bad("an answer of " + answer.remaining() + " octets");
+            return Result.bad("truncated response of " + answer.remaining() + " bytes");
         }
         if (Short.toUnsignedInt(answer.getShort(0)) != id) {
-            return Result.bad("an answer to another question");
+            return Result.bad("response ID does not match the query");
         }
         int flags = Short.toUnsignedInt(answer.getShort(2));
         if ((flags & RESPONSE) == 0) {
-            return Result.bad("a question came back");
+            return Result.bad("received a query instead of a response");
         }
         int code = flags & CODE_MASK;
         return code == 0 ? Result.good("answered") : Result.bad("answered with error " + code);
@@ -68,7 +68,7 @@ record DnsCheck(Checker.Dns config) implements Check {
         for (String label : config.name().split("\\.")) {
             byte[] octets = label.getBytes(StandardCharsets.UTF_8);
             if (octets.length > LARGEST_LABEL) {
-                throw new IOException("a label of more than 63 octets: " + label);
+                throw new IOException("label longer than 63 bytes: " + label);
             }
             if (octets.length > 0) {
                 out.write(octets.length);

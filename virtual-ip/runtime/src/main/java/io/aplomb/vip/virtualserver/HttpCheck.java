@@ -10,10 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code HTTP_GET} and {@code SSL_GET}: every page of the list is as it should be. All pages are
- * asked for in one check; the first that is wrong ends it.
- */
+/** {@code HTTP_GET} and {@code SSL_GET}: succeeds if every page returns the expected response. One run requests all pages and stops at the first failure. */
 record HttpCheck(Checker.Http config) implements Check {
 
     private static final int HTTP_PORT = 80;
@@ -28,7 +25,7 @@ record HttpCheck(Checker.Http config) implements Check {
                 return Result.bad("%s: %s".formatted(page.path(), result.text()));
             }
         }
-        return Result.good("all pages are as they should be");
+        return Result.good("all pages passed");
     }
 
     private PageAnswer get(Page page) throws IOException {
@@ -44,7 +41,7 @@ record HttpCheck(Checker.Http config) implements Check {
         return TrustingTls.over(plain, host, config.target());
     }
 
-    /** The words of keepalived, for servers that look at them. */
+    /** Returns the same request as keepalived sends, because servers may match on it. */
     String request(Page page) {
         boolean close = config.version() != HttpVersion.HTTP_1_0;
         return "GET %s HTTP/1.%d\r\nUser-Agent: KeepAliveClient\r\n%sHost: %s\r\n\r\n"

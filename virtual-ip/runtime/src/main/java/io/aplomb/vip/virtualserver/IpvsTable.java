@@ -6,7 +6,7 @@ import io.aplomb.linux.ipvs.IpvsDestination;
 import io.aplomb.linux.ipvs.IpvsService;
 import java.util.List;
 
-/** The kernel's table of {@link Ipvs}; tests have one of their own, for many kernels have none. */
+/** Abstraction of {@link Ipvs}, which tests replace with a fake because many kernels lack IPVS. */
 interface IpvsTable {
 
     List<IpvsService> services() throws SystemCallException;
@@ -29,7 +29,7 @@ interface IpvsTable {
 
     void close();
 
-    /** The real one. */
+    /** Implementation backed by the kernel. */
     record OfKernel(Ipvs ipvs) implements IpvsTable {
         @Override
         public List<IpvsService> services() throws SystemCallException {

@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Virtual servers in IPVS. A service that is there already, of a predecessor that was killed, is
- * taken over with the connections it has; new servers are added before old ones are removed.
- */
+/** IPVS implementation of virtual servers. A service left by a killed predecessor is adopted with its connections. New real servers are added before old ones are removed. */
 final class IpvsTables implements ServerTables {
 
     private final IpvsTable kernel;
@@ -33,16 +30,14 @@ final class IpvsTables implements ServerTables {
             new LinkedHashMap<>();
     private boolean started;
 
-    /** What the kernel tells destinations apart by. */
+    /** Address and port, which identify a destination in the kernel. */
     private record End(IpAddress address, int port) {
         static End of(IpvsDestination destination) {
             return new End(destination.address(), destination.port());
         }
     }
 
-    /**
-     * @param global whether others' services go, too, at start and end
-     */
+    /** Creates the tables. @param global specifies whether to flush other programs' services at startup and shutdown */
     IpvsTables(IpvsTable kernel, VirtualServerDefaults global) {
         this.kernel = kernel;
         this.global = global;
@@ -60,7 +55,7 @@ final class IpvsTables implements ServerTables {
         }
     }
 
-    /** Learns what is there. */
+    /** Loads the existing services from the kernel. */
     private void takeOver() throws SystemCallException {
         if (global.flushAtStart()) {
             kernel.flush();

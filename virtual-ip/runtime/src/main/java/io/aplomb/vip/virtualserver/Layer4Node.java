@@ -6,10 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;
 
-/**
- * All virtual servers of a machine, from one configuration to the next. Its calls wait for each
- * other.
- */
+/** All virtual servers of a machine, across configuration reloads. Thread-safe; calls are serialized. */
 public final class Layer4Node implements Closeable {
 
     private final ServerTables proxy;
@@ -22,14 +19,7 @@ public final class Layer4Node implements Closeable {
         this.servers = servers;
     }
 
-    /**
-     * Starts: fills the kernel's tables, in place of what a killed predecessor left, then checks.
-     *
-     * @param plan without refusals
-     * @param proxy serves what the kernel cannot; taken over
-     * @param events told which real servers come and go
-     * @throws IOException when the kernel or the proxy refuses it
-     */
+    /** Populates the kernel's tables, replacing what a killed predecessor left, and starts the checks. @param plan a plan without refusals @param proxy serves what the kernel cannot; the node takes ownership @param events receives the state changes of real servers @throws IOException if the kernel or the proxy rejects the configuration */
     public static Layer4Node start(
             VrrpConfig config, Layer4Plan plan, ServerTables proxy, EventSink events)
             throws IOException {
@@ -37,13 +27,7 @@ public final class Layer4Node implements Closeable {
                 proxy, events, Layer4Servers.start(config, plan, proxy, Set.of(), events));
     }
 
-    /**
-     * Goes on with another configuration. Connections stay; in nftables clients bound by
-     * persistence are forgotten. A real server that is dead stays so until its checks succeed.
-     *
-     * @throws IOException when the kernel refuses it: then virtual servers stand still as they are,
-     *     without checks, until the next reload
-     */
+    /** Applies a new configuration. Connections are kept, but nftables loses its persistence entries. A real server that is down stays down until its checks succeed. @throws IOException if the kernel rejects it; the virtual servers then stay as they are, without checks, until the next reload */
     public synchronized void reload(VrrpConfig config, Layer4Plan plan) throws IOException {
         servers.halt();
         Layer4Servers before = servers;
@@ -51,7 +35,7 @@ public final class Layer4Node implements Closeable {
         before.retire(servers);
     }
 
-    /** How all stands. */
+    /** Returns the current status. */
     public synchronized Layer4Report report() {
         return new Layer4Report(servers.report());
     }

@@ -21,24 +21,18 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Who serves which virtual server of a configuration.
- *
- * @param inKernel by the part of the kernel
- * @param byProxy those that the TCP proxy is to serve
- * @param refusals why nothing may be started; empty when all is well
- */
+/** Assignment of a configuration's virtual servers to their implementations. @param inKernel virtual servers by kernel engine @param byProxy virtual servers for the TCP proxy @param refusals the unsupported settings that prevent startup, if any */
 public record Layer4Plan(
         Map<Engine, List<VirtualServer>> inKernel,
         List<VirtualServer> byProxy,
         List<Refusal> refusals) {
 
-    /** Of a configuration without virtual servers. */
+    /** The plan for a configuration without virtual servers. */
     public static final Layer4Plan NOTHING = new Layer4Plan(Map.of(), List.of(), List.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(Layer4Plan.class);
 
-    /** Made and removed in one batch, to see whether the kernel can. */
+    /** Name of a table that is created and removed in one batch to probe for nftables support. */
     private static final String PROBE = "aplomb_probe";
 
     public Layer4Plan {
@@ -47,11 +41,7 @@ public record Layer4Plan(
         refusals = List.copyOf(refusals);
     }
 
-    /**
-     * Chooses for each virtual server.
-     *
-     * @param engines what the kernel has
-     */
+    /** Selects an implementation for each virtual server. @param engines the engines that the kernel has */
     public static Layer4Plan of(
             List<VirtualServer> servers, Set<Engine> engines, Choice.Fallback fallback) {
         Map<Engine, List<VirtualServer>> inKernel = new EnumMap<>(Engine.class);
@@ -69,7 +59,7 @@ public record Layer4Plan(
         return new Layer4Plan(inKernel, byProxy, refusals);
     }
 
-    /** What no check does. */
+    /** Returns the unsupported settings of a server's health checks. */
     private static List<Refusal> checks(VirtualServer server) {
         Set<Refusal> refusals = new HashSet<>();
         for (RealServer real : server.realServers()) {
@@ -86,7 +76,7 @@ public record Layer4Plan(
                             new Refusal(
                                     checker.position(),
                                     "bind_if",
-                                    "checks are not bound to interfaces yet",
+                                    "binding checks to an interface is not supported yet",
                                     "write bindto with an address of the interface"));
                 }
                 if (target != null && target.mark() != 0) {
@@ -94,7 +84,7 @@ public record Layer4Plan(
                             new Refusal(
                                     checker.position(),
                                     "fwmark",
-                                    "checks are not marked yet",
+                                    "marking check packets is not supported yet",
                                     "mark them in the packet filter, by bindto's address"));
                 }
             }
@@ -102,10 +92,7 @@ public record Layer4Plan(
         return List.copyOf(refusals);
     }
 
-    /**
-     * What this kernel has. Without the right to try, nftables is taken to be there, for every
-     * usual kernel has it.
-     */
+    /** Returns the engines that this kernel has. Assumes nftables if the process lacks the privilege to probe, because all common kernels have it. */
     public static Set<Engine> engines() {
         Set<Engine> engines = EnumSet.noneOf(Engine.class);
         try (Ipvs ipvs = Ipvs.open().orElse(null)) {

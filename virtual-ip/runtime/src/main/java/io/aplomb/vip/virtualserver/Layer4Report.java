@@ -4,19 +4,14 @@ import io.aplomb.vip.model.RealServer;
 import io.aplomb.vip.model.VirtualServer;
 import java.util.List;
 
-/** How the virtual servers stood at a moment. Immutable. */
+/** Immutable snapshot of the status of the virtual servers. */
 public record Layer4Report(List<Service> services) {
 
     public Layer4Report {
         services = List.copyOf(services);
     }
 
-    /**
-     * A virtual server.
-     *
-     * @param engine who balances it, for people
-     * @param liveWeight the sum of weights of live real servers
-     */
+    /** Status of a virtual server. @param engine display name of its implementation @param liveWeight total weight of the live real servers */
     record Service(
             VirtualServer config,
             String engine,
@@ -36,12 +31,7 @@ public record Layer4Report(List<Service> services) {
         }
     }
 
-    /**
-     * A real server of it.
-     *
-     * @param alive whether all its checks succeed
-     * @param weight that it has now, or would have
-     */
+    /** Status of a real server. @param alive whether all its checks succeed @param weight its current weight, even if it is down */
     record Server(RealServer config, boolean alive, int weight) {
         String name(Service of) {
             return ServerNames.of(config, of.config());

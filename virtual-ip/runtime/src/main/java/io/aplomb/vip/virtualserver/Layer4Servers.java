@@ -35,10 +35,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The virtual servers of one configuration. Checks run on virtual threads and report to one more,
- * which alone knows who is alive, changes the kernel's tables and has scripts told.
- */
+/** Running virtual servers of one configuration. Checks run on virtual threads and report to a single state thread, which tracks the live servers, updates the kernel's tables and triggers notifications. */
 final class Layer4Servers implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Layer4Servers.class);
@@ -58,7 +55,7 @@ final class Layer4Servers implements Closeable {
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("layer4").factory());
 
-    /** The virtual servers of one part of the kernel. */
+    /** Virtual servers that share one engine. */
     private record Group(String engine, ServerTables tables, List<VirtualServerState> states) {
         List<Served> served() {
             return states.stream().map(state -> new Served(state.config(), state.pool())).toList();
@@ -72,15 +69,7 @@ final class Layer4Servers implements Closeable {
         this.notifier = new ServerNotifier(runner, global);
     }
 
-    /**
-     * Starts: fills the kernel's tables, in place of what a predecessor left, then checks.
-     *
-     * @param plan without refusals
-     * @param proxy serves what the kernel cannot
-     * @param dead of {@link #dead}: real servers that must prove themselves first
-     * @param events the timeline
-     * @throws IOException when the kernel refuses it: EPERM without CAP_NET_ADMIN
-     */
+    /** Populates the kernel's tables, replacing what a predecessor left, and starts the checks. @param plan a plan without refusals @param proxy serves what the kernel cannot @param dead the predecessor's {@link #dead} servers, which stay down until their checks succeed @param events the timeline @throws IOException if the kernel rejects the configuration, such as EPERM without CAP_NET_ADMIN */
     static Layer4Servers start(
             VrrpConfig config,
             Layer4Plan plan,
@@ -148,7 +137,7 @@ final class Layer4Servers implements Closeable {
         };
     }
 
-    /** A machine that does not forward balances nothing, and nothing else says so. */
+    /** Warns if IP forwarding is off, because NAT would then fail silently. */
     private static void warnOfForwarding(VirtualServer server) {
         boolean v6 = server.realServers().stream().anyMatch(real -> real.address().v6());
         Path setting = v6 ? FORWARD_V6 : FORWARD_V4;
@@ -203,7 +192,7 @@ final class Layer4Servers implements Closeable {
         try {
             thread.execute(news);
         } catch (RejectedExecutionException stopped) {
-            LOG.debug("news after the end: {}", stopped.getMessage());
+            LOG.debug("check result ignored after shutdown: {}", stopped.getMessage());
         }
     }
 
@@ -216,7 +205,7 @@ final class Layer4Servers implements Closeable {
         };
     }
 
-    /** Whether this machine has an address of the service; marks are everywhere. */
+    /** Returns whether this machine holds an address of the service. Always true for firewall marks. */
     private static boolean isHere(VirtualServer server) {
         for (Service service : server.services()) {
             switch (service) {
@@ -250,7 +239,7 @@ final class Layer4Servers implements Closeable {
         tell(state, effects);
     }
 
-    /** What the kernel refuses is asked for again: the tables follow in the end. */
+    /** Updates the kernel's tables, retrying until that succeeds. */
     private void change(Group group) {
         try {
             group.tables().serve(group.served());
@@ -268,13 +257,13 @@ final class Layer4Servers implements Closeable {
                 case PoolEffect.PoolChanged _ -> {}
                 case PoolEffect.ServerUp(int slot) -> {
                     RealServer real = server.realServers().get(slot);
-                    LOG.info("{} serves {}", ServerNames.of(real, server), name);
+                    LOG.info("{} added to {}", ServerNames.of(real, server), name);
                     notifier.server(server, real, true);
                     events.tell(EventKind.SERVER_UP, name + "/" + ServerNames.of(real, server), "");
                 }
                 case PoolEffect.ServerDown(int slot) -> {
                     RealServer real = server.realServers().get(slot);
-                    LOG.warn("{} no longer serves {}", ServerNames.of(real, server), name);
+                    LOG.warn("{} removed from {}", ServerNames.of(real, server), name);
                     notifier.server(server, real, false);
                     events.tell(
                             EventKind.SERVER_DOWN, name + "/" + ServerNames.of(real, server), "");
@@ -293,7 +282,7 @@ final class Layer4Servers implements Closeable {
         }
     }
 
-    /** How all stands; from any thread. */
+    /** Returns the current status. Thread-safe. */
     List<Layer4Report.Service> report() {
         try {
             return thread.submit(this::snapshot).get();
@@ -323,7 +312,7 @@ final class Layer4Servers implements Closeable {
                 state.config(), group.engine(), state.hasQuorum(), state.liveWeight(), servers);
     }
 
-    /** The real servers that are dead, by names that a reload finds again. */
+    /** Returns the real servers that are down, as keys that stay valid across reloads. */
     Set<String> dead() {
         Set<String> dead = new TreeSet<>();
         for (Group group : groups) {
@@ -343,7 +332,7 @@ final class Layer4Servers implements Closeable {
         return ServerNames.of(server) + " " + ServerNames.of(real, server);
     }
 
-    /** Ends the checks; nobody changes anything afterwards. */
+    /** Stops the checks and the state thread. No state changes afterwards. */
     void halt() {
         checks.forEach(Thread::interrupt);
         List<Runnable> _ = thread.shutdownNow();
@@ -354,7 +343,7 @@ final class Layer4Servers implements Closeable {
         }
     }
 
-    /** After {@link #halt}: removes from the kernel what the successor does not serve. */
+    /** Removes from the kernel whatever the successor does not serve. Call after {@link #halt}. */
     void retire(Layer4Servers successor) {
         for (Group group : groups) {
             clear(group, successor.groups.stream().map(Group::tables).toList());
@@ -366,12 +355,12 @@ final class Layer4Servers implements Closeable {
         try {
             group.tables().clear(successors);
         } catch (IOException refused) {
-            LOG.error("the kernel's tables keep what they have: {}", refused.getMessage());
+            LOG.error("cannot clear the kernel's tables: {}", refused.getMessage());
         }
         group.tables().close();
     }
 
-    /** Ends the checks and removes everything from the kernel's tables. */
+    /** Stops the checks and removes everything from the kernel's tables. */
     @Override
     public void close() {
         halt();

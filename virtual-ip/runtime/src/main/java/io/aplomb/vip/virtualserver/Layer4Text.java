@@ -10,12 +10,12 @@ import io.aplomb.vip.virtualserver.Layer4Report.Service;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
-/** The virtual servers in all forms in which a running process tells of itself. Pure. */
+/** Stateless formatters for the status of the virtual servers: plain text, keepalived's data dump and Prometheus metrics. */
 public final class Layer4Text {
 
     private Layer4Text() {}
 
-    /** For people: {@code aplomb vrrp --show}. */
+    /** Returns the text for {@code aplomb vrrp --show}. */
     public static String text(Layer4Report report) {
         StringBuilder out = new StringBuilder();
         for (Service service : report.services()) {
@@ -50,10 +50,7 @@ public final class Layer4Text {
         return out.toString();
     }
 
-    /**
-     * The part of keepalived 2.2.7's {@code keepalived_check.data} that tells who serves, in its
-     * words.
-     */
+    /** Returns the server status part of {@code keepalived_check.data}, in the format of keepalived 2.2.7. */
     public static String keepalivedData(Layer4Report report) {
         StringBuilder out = new StringBuilder("------< LVS Topology >------\n");
         for (Service service : report.services()) {
@@ -109,7 +106,7 @@ public final class Layer4Text {
         line(out, "   alive = %d".formatted(server.alive() ? 1 : 0));
     }
 
-    /** For Prometheus; keepalived's usual exporter has no names for these. */
+    /** Returns Prometheus metrics. The common keepalived exporter has no equivalents. */
     public static String metrics(Layer4Report report) {
         StringBuilder out = new StringBuilder();
         if (report.services().isEmpty()) {
@@ -129,7 +126,7 @@ public final class Layer4Text {
                 out,
                 report,
                 "aplomb_layer4_server_weight",
-                "Of the real server, whether it is up or not.",
+                "Weight of the real server, whether it is up or not.",
                 Server::weight);
         return out.toString();
     }
@@ -160,7 +157,7 @@ public final class Layer4Text {
         line(out, "%s{virtual_server=\"%s\"%s} %d".formatted(name, server, label, value));
     }
 
-    /** What the text format wants in a label's value. */
+    /** Escapes a label value for the Prometheus text format. */
     private static String escaped(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

@@ -28,20 +28,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Virtual servers as tables of the packet filter, one for each of IPv4 and IPv6:
+ * nftables implementation of virtual servers, with one table each for IPv4 and IPv6:
  *
  * <pre>
  *   prerouting, output (nat) -- to this machine? --> services -- mark, address and port --> chain
  *   input (filter) ------------ service without servers? --> "port unreachable"
  * </pre>
  *
- * As IPVS, it takes only what is sent to an address of this machine: the machine that stands by
- * lets packets for the other one pass. A change of servers is one batch, so no packet ever sees
- * half of it.
+ * <p>Like IPVS, it handles only packets for a local address, so a standby machine does not
+ * intercept packets for the active one. Each change of servers is one atomic batch.
  */
 final class NftablesTables implements ServerTables {
 
-    /** The usual places of destination NAT and of filters, nft(8). */
+    /** Standard hook priorities for destination NAT and filters (nft(8)). */
     private static final int DESTINATION_NAT = -100;
 
     private static final int FILTER = 0;
@@ -93,7 +92,7 @@ final class NftablesTables implements ServerTables {
         }
     }
 
-    /** Everything but the chains' rules; what a predecessor left goes in the same moment. */
+    /** Creates everything except the service chains' rules, atomically replacing a predecessor's tables. */
     private void create(Batch batch, Map<String, Balancer> wanted) {
         for (Family family : List.of(Family.IP, Family.IP6)) {
             List<Balancer> own =
@@ -135,7 +134,7 @@ final class NftablesTables implements ServerTables {
                         new Decide(new Verdict.Jump(SERVICES))));
     }
 
-    /** In IPVS's order: marks, then address and port, then ranges and addresses with any port. */
+    /** Adds the dispatch rules in IPVS's order: marks, then address and port, then ranges and wildcard ports. */
     private void dispatch(Batch batch, Family family, List<Balancer> balancers) {
         List<SetElement> exact = new ArrayList<>();
         List<Match> others = new ArrayList<>();
@@ -199,7 +198,7 @@ final class NftablesTables implements ServerTables {
         return new Expression.Payload(Expression.Base.TRANSPORT, PORT_OFFSET, PORT_BYTES, to);
     }
 
-    /** The steps that end the rule for other packets. */
+    /** Returns the expressions that end a rule for non-matching packets. */
     private static List<Expression> matching(Match match, Family family) {
         List<Expression> steps = new ArrayList<>();
         switch (match) {
@@ -230,7 +229,7 @@ final class NftablesTables implements ServerTables {
         return Bytes.of(address.toBytes());
     }
 
-    /** What no server serves is answered as IPVS answers it, not by a program of this machine. */
+    /** Rejects packets for services without servers, as IPVS does, so that no local program answers them. */
     private void refuse(Batch batch, Map<String, Balancer> wanted) {
         List<Family> flushed = new ArrayList<>();
         for (Balancer balancer : wanted.values()) {

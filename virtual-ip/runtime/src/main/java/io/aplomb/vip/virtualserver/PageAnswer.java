@@ -15,29 +15,24 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The answer to a page's request, as genhash(1) looks at it: what comes after the head is the body,
- * up to its announced length or the end of the connection.
- *
- * @param status 100..999
- */
+/** HTTP response to a page check. As in genhash(1), the body is everything after the head, up to Content-Length or the end of the connection. @param status 100 to 999 */
 record PageAnswer(int status, Bytes body) {
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/\\d\\.\\d (\\d{3})(?: .*)?");
     private static final int LARGEST_HEAD = 65_536;
 
-    /** A page to check by is small; this one protects the memory. */
+    /** Limit that protects memory; pages used for checks are small. */
     private static final int LARGEST_BODY = 16 * 1024 * 1024;
 
     private static final int CHUNK = 16_384;
 
-    /** Reads to the end; each wait is bounded by the socket's time-out. */
+    /** Reads the complete response. The socket's timeout applies to each read. */
     static PageAnswer read(InputStream in) throws IOException {
         String head = head(in);
         String[] lines = head.split("\r?\n", -1);
         Matcher statusLine = STATUS_LINE.matcher(lines[0]);
         if (!statusLine.matches()) {
-            throw new IOException("not an answer of HTTP: " + lines[0]);
+            throw new IOException("not an HTTP response: " + lines[0]);
         }
         return new PageAnswer(Integer.parseInt(statusLine.group(1)), body(in, length(lines)));
     }
@@ -48,10 +43,10 @@ record PageAnswer(int status, Bytes body) {
         while (newlines < 2) {
             int next = in.read();
             if (next < 0) {
-                throw new IOException("the connection ended within the head");
+                throw new IOException("connection closed within the response head");
             }
             if (head.size() == LARGEST_HEAD) {
-                throw new IOException("a head of more than 65536 octets");
+                throw new IOException("response head exceeds 65536 bytes");
             }
             head.write(next);
             if (next == '\n') {
@@ -70,7 +65,7 @@ record PageAnswer(int status, Bytes body) {
                 try {
                     return Integer.parseInt(value);
                 } catch (NumberFormatException wrong) {
-                    throw new IOException("a length of '" + value + "'", wrong);
+                    throw new IOException("invalid Content-Length '" + value + "'", wrong);
                 }
             }
         }
@@ -87,7 +82,7 @@ record PageAnswer(int status, Bytes body) {
             }
             body.write(chunk, 0, read);
             if (body.size() > LARGEST_BODY) {
-                throw new IOException("a body of more than 16 MiB");
+                throw new IOException("response body exceeds 16 MiB");
             }
         }
         return Bytes.of(body.toByteArray());
@@ -116,7 +111,7 @@ record PageAnswer(int status, Bytes body) {
     }
 
     private boolean found(Pattern pattern, Page page) {
-        // A character an octet, so that offsets are those of octets.
+        // Decode one character per byte, so that offsets are byte offsets.
         String text = new String(body.toArray(), StandardCharsets.ISO_8859_1);
         Matcher matcher = pattern.matcher(text);
         if (page.fromOffset() > text.length() || !matcher.find((int) page.fromOffset())) {
@@ -130,7 +125,7 @@ record PageAnswer(int status, Bytes body) {
             byte[] digest = MessageDigest.getInstance("MD5").digest(body.toArray());
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has MD5", impossible);
+            throw new IllegalStateException("MD5 is not available", impossible);
         }
     }
 }

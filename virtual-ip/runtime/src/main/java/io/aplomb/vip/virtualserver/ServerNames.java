@@ -6,12 +6,12 @@ import io.aplomb.vip.model.VirtualServer;
 import io.aplomb.vip.model.VirtualServer.Service;
 import java.util.Locale;
 
-/** Virtual and real servers as keepalived writes them in logs and pipes. */
+/** Formatter for the names of virtual and real servers, as keepalived writes them to logs and FIFOs. */
 final class ServerNames {
 
     private ServerNames() {}
 
-    /** {@code [10.0.0.1]:tcp:80}, {@code FWM 7}, {@code [group]:0}. */
+    /** Returns a name such as {@code [10.0.0.1]:tcp:80}, {@code FWM 7} or {@code [group]:0}. */
     static String of(VirtualServer server) {
         if (server.name().startsWith("group ")) {
             return "[%s]:0".formatted(server.name().substring("group ".length()));
@@ -23,7 +23,7 @@ final class ServerNames {
         };
     }
 
-    /** {@code [192.168.0.1]:tcp:80}. */
+    /** Returns a name such as {@code [192.168.0.1]:tcp:80}. */
     static String of(RealServer real, VirtualServer server) {
         boolean marked =
                 server.services().stream().allMatch(service -> service instanceof Service.Mark);

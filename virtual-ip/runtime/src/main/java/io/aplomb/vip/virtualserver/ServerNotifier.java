@@ -19,15 +19,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells scripts, pipes and readers of e-mail of real servers and quorums, in the order of the
- * changes and without making anybody wait.
- */
+/** Reports real server and quorum changes to scripts, FIFOs and e-mail recipients, in order and without blocking the caller. */
 final class ServerNotifier implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerNotifier.class);
 
-    /** A script that hangs must not keep the news from the next one for ever. */
+    /** Time limit that keeps a hanging script from blocking later notifications. */
     private static final long SCRIPT_LIMIT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long STOP_PATIENCE_S = 5;
@@ -42,7 +39,8 @@ final class ServerNotifier implements Closeable {
     ServerNotifier(ScriptRunner runner, GlobalDefinitions global) {
         this.runner = runner;
         this.mailer = new Mailer(global);
-        // Real servers send e-mail unless told not to, so no settings at all mean none is wanted.
+        // Real servers send e-mail by default, so the absence of an SMTP server means that none is
+        // wanted.
         this.sendsMail = global.mail().serverHost() != null;
         add(global.notifyFifo());
         add(global.lvsNotifyFifo());
@@ -108,7 +106,7 @@ final class ServerNotifier implements Closeable {
         }
     }
 
-    /** Waits for what is under way. */
+    /** Waits a limited time for pending notifications. */
     @Override
     public void close() {
         order.shutdown();

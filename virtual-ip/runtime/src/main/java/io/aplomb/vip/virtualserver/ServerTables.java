@@ -6,21 +6,16 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 
-/** What gives the connections of virtual servers to real ones. For one thread. */
+/** Forwarding implementation that distributes the connections of virtual servers to real servers. Not thread-safe. */
 public interface ServerTables extends Closeable {
 
-    /** A virtual server and who serves it now. */
+    /** Virtual server with its current pool. */
     record Served(VirtualServer server, Pool pool) {}
 
-    /**
-     * Serves exactly these; what is as it was is not touched. The servers are the same at every
-     * call, their pools are not.
-     *
-     * @throws IOException when that is refused; then all is as it was
-     */
+    /** Applies the given pools, changing only what differs. Every call passes the same virtual servers. @throws IOException if the change is rejected, in which case nothing has changed */
     void serve(List<Served> all) throws IOException;
 
-    /** Ends all service but for what the successors have taken over. */
+    /** Removes all services except those that the successors have taken over. */
     void clear(List<ServerTables> successors) throws IOException;
 
     @Override

@@ -4,13 +4,13 @@ import io.aplomb.vip.model.Checker;
 import java.io.IOException;
 import java.net.Socket;
 
-/** {@code TCP_CHECK}: a connection succeeds. */
+/** {@code TCP_CHECK}: succeeds if a connection can be established. */
 record TcpCheck(Checker.Tcp config) implements Check {
 
     @Override
     public Result run() throws IOException {
         try (Socket socket = Connections.open(config.target())) {
-            // A reset instead of an orderly end leaves no connection behind on the server.
+            // Close with a reset, so that no connection state lingers on the server.
             socket.setSoLinger(true, 0);
             return Result.good("connected");
         }

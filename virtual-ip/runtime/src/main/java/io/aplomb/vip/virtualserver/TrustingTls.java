@@ -14,10 +14,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * TLS that takes any certificate: a check asks whether the server answers, and a real server's
- * certificate is in the service's name, not in its own (keepalived does the same).
- */
+/** TLS client that accepts any certificate, as keepalived does. A check only tests whether the server responds, and a real server's certificate names the service instead of the server. */
 final class TrustingTls {
 
     private static final SSLContext CONTEXT = context();
@@ -30,15 +27,11 @@ final class TrustingTls {
             context.init(null, new TrustManager[] {new TrustEverybody()}, new SecureRandom());
             return context;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has TLS", impossible);
+            throw new IllegalStateException("TLS is not available", impossible);
         }
     }
 
-    /**
-     * Shakes hands over a connection.
-     *
-     * @param serverName told in the handshake, null for none
-     */
+    /** Performs the TLS handshake on a connection. @param serverName the SNI name, or null for none */
     static Socket over(Socket plain, @Nullable String serverName, Target target)
             throws IOException {
         SSLSocket socket =
@@ -53,13 +46,13 @@ final class TrustingTls {
         return socket;
     }
 
-    /** A virtual host without the port it may have. */
+    /** Returns the SNI name for a virtual host, without any port. */
     private static SNIHostName name(String virtualHost) throws IOException {
         int colon = virtualHost.lastIndexOf(':');
         try {
             return new SNIHostName(colon < 0 ? virtualHost : virtualHost.substring(0, colon));
         } catch (IllegalArgumentException notOne) {
-            throw new IOException("enable_sni: not a name: " + virtualHost, notOne);
+            throw new IOException("enable_sni: invalid host name: " + virtualHost, notOne);
         }
     }
 }

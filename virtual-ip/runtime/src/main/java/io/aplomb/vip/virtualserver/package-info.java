@@ -1,4 +1,4 @@
-/** Virtual servers: checks on the network, and the kernel's tables that follow them. */
+/** Runtime for virtual servers: health checks, and the IPVS or nftables configuration that follows their results. */
 @NullMarked
 package io.aplomb.vip.virtualserver;
 

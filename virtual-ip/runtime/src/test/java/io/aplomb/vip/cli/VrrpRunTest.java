@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code aplomb vrrp -t}: what is said about a configuration. */
+/** Tests of the diagnostics that {@code aplomb vrrp -t} prints. */
 class VrrpRunTest {
     private static final String NOPREEMPT_WITH_WEIGHT =
             """

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Letters, and what a mail server gets of them. */
+/** Tests of the messages that an SMTP server receives from the mailer. */
 @Timeout(120)
 class MailerTest {
 

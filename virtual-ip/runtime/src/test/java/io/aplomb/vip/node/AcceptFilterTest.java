@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code no_accept} in the real kernel: who may still reach a virtual address. */
+/** Tests of {@code no_accept} against the real kernel. */
 @Timeout(150)
 class AcceptFilterTest {
 

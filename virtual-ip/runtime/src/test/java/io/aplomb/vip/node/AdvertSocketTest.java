@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two machines with a cable between them, in network namespaces. */
+/** Tests with two network namespaces connected by a veth pair. */
 @Timeout(90)
 class AdvertSocketTest {
     private static final int ROUTER = 51;
@@ -105,7 +105,7 @@ class AdvertSocketTest {
         }
     }
 
-    /** The frames are on the wire; the other side takes a moment to read them. */
+    /** Waits until the other side has processed the frames that were sent. */
     private static void awaitNeighbours(NetworkThread there) throws Exception {
         String wanted = "00:00:5e:00:01:33";
         String neighbours;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files as keepalived 2.2.7 was seen to take them. */
+/** Tests that tracked files behave as observed in keepalived 2.2.7. */
 @Timeout(90)
 class FileWatchTest {
 

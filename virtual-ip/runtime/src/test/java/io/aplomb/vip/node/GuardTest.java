@@ -13,12 +13,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What becomes of addresses when their owner ends well, dies, or was killed before. */
+/** Tests of address cleanup after a clean exit, a crash and a killed predecessor. */
 @Timeout(90)
 class GuardTest {
     private static final HostAddress KEPT = host("192.0.2.50/24");
 
-    /** Of another network: with a primary address Linux removes its secondary ones. */
+    /** In another subnet, because Linux removes the secondary addresses along with a primary one. */
     private static final HostAddress RELEASED = host("198.51.100.51/24");
 
     @BeforeEach

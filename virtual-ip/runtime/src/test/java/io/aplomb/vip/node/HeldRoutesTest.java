@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Against the real kernel: what becomes of virtual routes. */
+/** Tests of virtual routes against the real kernel. */
 @Timeout(90)
 class HeldRoutesTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the other machine hears when this one's process dies. */
+/** Tests of the adverts that the other machine receives when this process dies. */
 @Timeout(90)
 class LastWordsTest {
     private static final int ROUTER = 51;
@@ -34,7 +34,7 @@ class LastWordsTest {
     private static final Advert ADVERT = advert(100);
     private static final Advert RESIGNATION = advert(0);
 
-    /** Said by a process that lives, after the one that died. */
+    /** Sentinel advert that a live process sends after the simulated crash. */
     private static final Advert AFTERWARDS = advert(77);
 
     @BeforeEach
@@ -109,7 +109,7 @@ class LastWordsTest {
         assertThat(heard(List.of(), life).payload()).containsExactly(octets(AFTERWARDS, GROUP));
     }
 
-    /** The first advert that is heard of a life and what comes after it. */
+    /** Runs a scenario and returns the first advert that the other machine receives. */
     private static Heard heard(List<IpAddress> peers, Consumer<LastWords> life) throws Exception {
         try (NetworkThread here = new NetworkThread();
                 NetworkThread there = new NetworkThread()) {

@@ -9,7 +9,7 @@ import io.aplomb.vip.model.TrackProcess.ParameterMatch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** keepalived.conf(5), "VRRP track processes". */
+/** Tests against keepalived.conf(5), "VRRP track processes". */
 final class ProcessPatternTest {
 
     @Test

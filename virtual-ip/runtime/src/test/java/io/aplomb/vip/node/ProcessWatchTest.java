@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes that really begin and end, and are noticed in both ways. */
+/** Tests with real processes that start and exit, detected by both process sources. */
 @Timeout(90)
 class ProcessWatchTest {
 
@@ -27,7 +27,7 @@ class ProcessWatchTest {
     private Path program;
     private final Told told = new Told();
 
-    /** A name that nobody else has, also when two builds run at once. */
+    /** A unique name, even if two builds run concurrently. */
     @BeforeEach
     void copy() throws IOException {
         String name = "ap" + Long.toString(System.nanoTime() & 0xff_ffff_ffffL, 36);

@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A rehearsed takeover goes all the way, and nobody notices. */
+/** Tests that the warm-up runs the whole takeover path without side effects. */
 @Timeout(90)
 class RehearsalTest {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** As root; what keepalived 2.2.7 -t says to the same was looked at by hand. */
+/** Tests that run as root. The results were compared manually with keepalived 2.2.7 -t. */
 class ScriptRulesTest {
 
     private static final ScriptUser ROOT = new ScriptUser("root", null);
@@ -50,31 +50,31 @@ class ScriptRulesTest {
             throws Exception {
         permit(program, mode);
         own(program, owner, group);
-        assertThat(objection(program, ROOT)).contains("others than root can change " + program);
+        assertThat(objection(program, ROOT)).contains("users other than root can modify " + program);
         assertThat(objection(program, NOBODY)).isEmpty();
         assertThat(new ScriptRules(ROOT, false).objection(script(program, null))).isEmpty();
         Path link = Files.createSymbolicLink(folder.resolve("link"), program);
-        assertThat(objection(link, ROOT)).contains("can change " + program);
+        assertThat(objection(link, ROOT)).contains("can modify " + program);
     }
 
     @Test
     void scriptOfRoot_inAFolderOfOthers_isRefused() throws Exception {
         permit(folder, "rwxrwxrwx");
-        assertThat(objection(program, ROOT)).endsWith("can change " + folder);
+        assertThat(objection(program, ROOT)).endsWith("can modify " + folder);
     }
 
     @Test
     void script_thatIsNotThere_orOfNobody_isRefused() {
-        assertThat(objection(folder.resolve("none"), ROOT)).endsWith("none is not there");
+        assertThat(objection(folder.resolve("none"), ROOT)).endsWith("none does not exist");
         assertThat(new ScriptRules(ROOT, false).objection(script("no-such-program", null)))
-                .hasValue("no-such-program is not there");
+                .hasValue("no-such-program does not exist");
         assertThat(objection(program, new ScriptUser("no one", null)))
                 .isEqualTo("there is no user no one");
         assertThat(objection(program, new ScriptUser("nobody", "no group")))
                 .isEqualTo("there is no group no group");
     }
 
-    /** Its own group has another name on many machines. */
+    /** The user's primary group has a different name on many machines. */
     @Test
     void script_runsAsItsUser() throws Exception {
         String id = "[ $(id -un) = nobody ] && [ $(id -g) = $(id -g nobody) ]";

@@ -7,7 +7,7 @@ import io.aplomb.vip.node.Notifier.Subject;
 import io.aplomb.vip.vrrp.router.State;
 import org.junit.jupiter.api.Test;
 
-/** The words that keepalived 2.2.7 was seen to send. */
+/** Tests against the e-mail texts observed from keepalived 2.2.7. */
 final class StateLettersTest {
 
     private final StateLetters letters = new StateLetters();

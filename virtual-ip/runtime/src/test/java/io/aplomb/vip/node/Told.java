@@ -7,7 +7,7 @@ import io.aplomb.vip.vrrp.track.TrackStatus;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Takes what a watch tells, and waits for it. */
+/** Listener that records tracking statuses, so that a test can wait for them. */
 final class Told {
 
     private static final long PATIENCE_S = 60;
@@ -18,10 +18,10 @@ final class Told {
         all.add(name + " " + status);
     }
 
-    /** The next one. */
+    /** Waits for the next recorded status. */
     String next() throws InterruptedException {
         String next = all.poll(PATIENCE_S, SECONDS);
-        assertThat(next).as("told within %s s", PATIENCE_S).isNotNull();
+        assertThat(next).as("a status within %s s", PATIENCE_S).isNotNull();
         return next;
     }
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Texts and what keepalived 2.2.7 reads in them. */
+/** Tests against the values that keepalived 2.2.7 parses from the same texts. */
 final class TrackedNumberTest {
 
     @ParameterizedTest

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Each kind of check against a server that is as it should be, and against one that is not. */
+/** Tests of each check type against a healthy and an unhealthy server. */
 @Timeout(120)
 class ChecksTest {
     private static final SourcePosition HERE = new SourcePosition("k.conf", 1, 1);
@@ -97,7 +97,7 @@ class ChecksTest {
     void dns_judgesTheAnswersCode() throws Exception {
         assertThat(askedOf(0x8180).success()).isTrue();
         assertThat(askedOf(0x8183).text()).isEqualTo("answered with error 3");
-        assertThat(askedOf(0x0100).text()).isEqualTo("a question came back");
+        assertThat(askedOf(0x0100).text()).isEqualTo("received a query instead of a response");
     }
 
     @Test
@@ -116,7 +116,7 @@ class ChecksTest {
         return new MiscCheck(config, new ScriptRunner(null, false)).run();
     }
 
-    /** The check of a server that answers the question with these flags. */
+    /** Runs the DNS check against a server that responds with these flags. */
     private static Result askedOf(int flags) throws Exception {
         try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             FutureTask<Boolean> answering =

@@ -24,12 +24,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which commands IPVS gets, in which order; what they are as octets is IpvsCodecTest's. */
+/** Tests of the commands sent to IPVS and their order. IpvsCodecTest covers their encoding. */
 class IpvsTablesTest {
     private final FakeTable kernel = new FakeTable();
     private final IpvsTables tables = new IpvsTables(kernel, global(false));
 
-    /** Writes down what it is told. */
+    /** Fake that records the commands it receives. */
     private static final class FakeTable implements IpvsTable {
         private final List<String> told = new ArrayList<>();
         private final List<IpvsService> services = new ArrayList<>();

@@ -4,21 +4,15 @@ import io.aplomb.balancer.expr.SampleContext;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * A named ACL: holds when any of its criteria does. For any thread once its section is read.
- *
- * @param name case matters
- * @param criteria not copied: a later {@code acl} line adds to it, also for the rules above that
- *     line
- */
+/** Named ACL, which matches if any of its criteria does. Thread-safe once its section has been parsed. @param name the case-sensitive name @param criteria a live view: a later {@code acl} line adds to it, which also affects the rules above that line */
 public record Acl(String name, List<Criterion> criteria) {
 
-    /** Only its {@link AclTable} may add. */
+    /** Wraps the criteria so that only the {@link AclTable} can add to them. */
     public Acl {
         criteria = Collections.unmodifiableList(criteria);
     }
 
-    /** Tests the criteria in order until one holds. */
+    /** Tests the criteria in order until one matches. */
     public Outcome test(SampleContext context) {
         Outcome all = Outcome.FAILS;
         for (int i = 0; i < criteria.size(); i++) {

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** ACL keywords that are a fetch and a matching method in one: manual section 7.3. */
+/** Table of the ACL keywords that combine a fetch and a matching method (manual section 7.3). */
 public final class AclKeywords {
 
-    /** A fetch and how its sample is matched. */
+    /** A fetch and the method that matches its sample. */
     record Derivative(String fetch, MatchMethod method) {}
 
     private static final List<MatchMethod> TEXT_METHODS =
@@ -33,7 +33,7 @@ public final class AclKeywords {
         return BY_NAME.get(name);
     }
 
-    /** All of them. */
+    /** Returns all keywords. */
     public static NavigableSet<String> names() {
         return Collections.unmodifiableNavigableSet(new TreeSet<>(BY_NAME.keySet()));
     }
@@ -64,7 +64,7 @@ public final class AclKeywords {
         return Collections.unmodifiableNavigableMap(all);
     }
 
-    /** Every text match; the bare name stands for the request or response as said. */
+    /** Registers the bare name as an exact string match, and one suffixed name for each other text match. */
     private static void text(NavigableMap<String, Derivative> all, String name, String fetch) {
         all.put(name, new Derivative(fetch, MatchMethod.STR));
         for (MatchMethod method : TEXT_METHODS) {

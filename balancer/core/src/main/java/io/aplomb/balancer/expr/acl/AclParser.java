@@ -18,17 +18,17 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles the criterion of an ACL: expression, flags, operator, patterns (manual section 7.1). */
+/** Compiler for an ACL criterion: expression, flags, operator and patterns (manual section 7.1). */
 public final class AclParser {
 
     private final SampleParser samples;
 
-    /** A parser whose expressions and pattern files come from there. */
+    /** Creates a parser that uses {@code samples} for expressions and pattern files. */
     public AclParser(SampleParser samples) {
         this.samples = samples;
     }
 
-    /** Whether a name is allowed for an ACL. */
+    /** Returns whether the name is a valid ACL name. */
     public static boolean isName(String name) {
         return !name.isEmpty()
                 && name.chars()
@@ -38,12 +38,7 @@ public final class AclParser {
                                                 || "-_.:".indexOf(c) >= 0);
     }
 
-    /**
-     * Compiles a criterion.
-     *
-     * @param words from the expression on
-     * @return null when it is wrong; then the diagnostics have grown
-     */
+    /** Compiles a criterion. @param words the tokens, starting with the expression @return the criterion, or null after reporting an error */
     public @Nullable Criterion parse(List<Word> words, SourcePosition position, Diagnostics out) {
         if (words.isEmpty()) {
             out.error(position, 0, "missing ACL criterion");
@@ -74,7 +69,7 @@ public final class AclParser {
             this.out = out;
         }
 
-        /** Reads the first word: a fetch, or a derivative that brings its match along. */
+        /** Parses the first token: a fetch, or a derived keyword that implies a matching method. */
         boolean expression() {
             Word word = words.getFirst();
             String text = word.text();
@@ -88,7 +83,8 @@ public final class AclParser {
             if (expression == null) {
                 return false;
             }
-            // With converters the match of a derivative is ignored: what counts is the last output.
+            // With converters, the last output type decides the method instead of the derived
+            // keyword.
             method =
                     derivative != null && !expression.hasConverters()
                             ? derivative.method()

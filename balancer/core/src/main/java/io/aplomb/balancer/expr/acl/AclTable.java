@@ -8,28 +8,22 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ACLs a section declares, in the order declared, and the predefined ones behind them. Filled
- * while the configuration is read, by one thread.
- */
+/** ACLs declared in one section, in declaration order, with the predefined ACLs as a fallback. Not thread-safe. */
 public final class AclTable {
 
     private final Map<String, List<Criterion>> declared = new LinkedHashMap<>();
 
-    /** Declares an ACL, or completes it with another criterion: any of them makes it hold. */
+    /** Declares an ACL, or adds an alternative criterion to an existing one. */
     public void declare(String name, Criterion criterion) {
         declared.computeIfAbsent(name, _ -> new ArrayList<>()).add(criterion);
     }
 
-    /** Notes a name whose criterion was wrong, so that its uses are not reported as well. */
+    /** Declares an ACL whose criterion was invalid, so that its uses do not cause further errors. */
     public void declareBroken(String name) {
         declared.computeIfAbsent(name, _ -> new ArrayList<>());
     }
 
-    /**
-     * The ACL of this name, or the predefined one, or null. As in HAProxy, what is declared under
-     * the name later becomes part of it.
-     */
+    /** Returns the declared or predefined ACL with this name, or null. As in HAProxy, later declarations of the name extend the returned ACL. */
     public @Nullable Acl find(String name) {
         List<Criterion> criteria = declared.computeIfAbsent(name, AclTable::predefined);
         return criteria == null ? null : new Acl(name, criteria);
@@ -40,7 +34,7 @@ public final class AclTable {
         return acl == null ? null : new ArrayList<>(acl.criteria());
     }
 
-    /** All names that can be used. */
+    /** Returns the names of all declared and predefined ACLs. */
     public NavigableSet<String> names() {
         NavigableSet<String> names = new TreeSet<>(declared.keySet());
         names.addAll(PredefinedAcls.names());

@@ -8,39 +8,39 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An {@code if} or {@code unless} condition: manual section 7.2. For any thread. */
+/** An {@code if} or {@code unless} condition (manual section 7.2). Thread-safe. */
 public interface Condition {
 
-    /** Whether the condition lets its rule act; what is undecided does not. */
+    /** Returns whether the rule applies. An undecided result counts as false. */
     default boolean holds(SampleContext context) {
         return test(context) == Outcome.HOLDS;
     }
 
-    /** The same, telling apart what more input may still change. */
+    /** Evaluates the condition, distinguishing results that more input may still change. */
     Outcome test(SampleContext context);
 
-    /** The ACLs it tests, anonymous ones too. */
+    /** Returns the ACLs that the condition tests, including anonymous ones. */
     Stream<Acl> acls();
 
-    /** The expressions it evaluates. */
+    /** Returns the expressions that the condition evaluates. */
     default Stream<SampleExpression> expressions() {
         return acls().flatMap(acl -> acl.criteria().stream()).map(Criterion::expression);
     }
 
-    /** Whether it is turned around. */
+    /** Returns whether the condition is negated by {@code unless}. */
     boolean unless();
 
-    /** The words it was compiled from, without {@code if} or {@code unless}. */
+    /** Returns the source text, without {@code if} or {@code unless}. */
     String source();
 
-    /** What its expressions read. */
+    /** Returns the kinds of data that the expressions read. */
     default Set<Requirement> requires() {
         Set<Requirement> all = EnumSet.noneOf(Requirement.class);
         expressions().forEach(expression -> all.addAll(expression.requires()));
         return all;
     }
 
-    /** An ACL, or its opposite. */
+    /** An ACL, optionally negated. */
     record Term(Acl acl, boolean negated) {
 
         Outcome test(SampleContext context) {
@@ -49,15 +49,10 @@ public interface Condition {
         }
     }
 
-    /**
-     * Terms of which one group must hold altogether.
-     *
-     * @param unless whether it is turned around
-     */
+    /** Condition that holds if all terms of at least one group hold. @param unless whether the result is negated */
     record Disjunction(List<List<Term>> groups, boolean unless, String source)
             implements Condition {
 
-        /** Copies the lists. */
         public Disjunction {
             groups = groups.stream().map(List::copyOf).toList();
         }

@@ -11,29 +11,24 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles conditions: ACL names, {@code !}, {@code or}, {@code ||}, anonymous ACLs in braces. */
+/** Compiler for conditions, which consist of ACL names, {@code !}, {@code or}, {@code ||} and anonymous ACLs in braces. */
 public final class ConditionParser {
 
     private final AclParser criteria;
     private final AclTable acls;
 
-    /** A parser of conditions which use these ACLs, as declared at the time of each parse. */
+    /** Creates a parser that resolves ACL names in {@code acls} at the time of each parse. */
     public ConditionParser(AclParser criteria, AclTable acls) {
         this.criteria = criteria;
         this.acls = acls;
     }
 
-    /** Whether a word starts a condition. */
+    /** Returns whether the token starts a condition. */
     public static boolean isStart(String word) {
         return word.equals("if") || word.equals("unless");
     }
 
-    /**
-     * Compiles a condition.
-     *
-     * @param words {@code if} or {@code unless}, then the terms
-     * @return null when it is wrong; then the diagnostics have grown
-     */
+    /** Compiles a condition. @param words {@code if} or {@code unless}, then the terms @return the condition, or null after reporting an error */
     public @Nullable Condition parse(List<Word> words, Diagnostics out) {
         Word start = words.getFirst();
         if (!isStart(start.text())) {
@@ -44,12 +39,7 @@ public final class ConditionParser {
                 words.subList(1, words.size()), start.is("unless"), start.position(), out);
     }
 
-    /**
-     * Compiles the terms of a condition.
-     *
-     * @param words what follows {@code if} or {@code unless}
-     * @return null when it is wrong; then the diagnostics have grown
-     */
+    /** Compiles the terms of a condition. @param words the tokens after {@code if} or {@code unless} @return the condition, or null after reporting an error */
     public @Nullable Condition parseTerms(
             List<Word> words, boolean unless, SourcePosition position, Diagnostics out) {
         return new Compilation(words, out).condition(unless, position);
@@ -74,7 +64,7 @@ public final class ConditionParser {
                 return null;
             }
             boolean good = true;
-            // As in HAProxy, an empty word ends the condition.
+            // As in HAProxy, an empty token ends the condition.
             while (at < words.size() && !words.get(at).is("")) {
                 good &= word(words.get(at++));
             }

@@ -10,21 +10,15 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One test of a sample: {@code path_beg -i /static /img}. For any thread.
- *
- * @param patterns of its files and of its own; the sample passes when any of them has it
- * @param id the number of {@code -u}, or -1
- */
+/** One test of a sample, such as {@code path_beg -i /static /img}. Thread-safe. @param patterns the patterns from files and from the line itself; the sample passes if any matches @param id the number given with {@code -u}, or -1 */
 public record Criterion(
         SampleExpression expression, MatchMethod method, List<PatternView> patterns, int id) {
 
-    /** Copies the list. */
     public Criterion {
         patterns = List.copyOf(patterns);
     }
 
-    /** Tests the sample, every occurrence of it. */
+    /** Tests every occurrence of the sample. */
     public Outcome test(SampleContext context) {
         if (expression.any(context, this::matches)) {
             return Outcome.HOLDS;
@@ -32,7 +26,7 @@ public record Criterion(
         return expression.mayChange(context) ? Outcome.UNDECIDED : Outcome.FAILS;
     }
 
-    /** The pattern that matches this value, or null. */
+    /** Returns the pattern that matches the value, or null. */
     public @Nullable String matchingPattern(Value value) {
         SampleType wanted = method.compares();
         Value comparable = wanted == SampleType.ANY ? value : value.castTo(wanted);

@@ -1,12 +1,12 @@
 package io.aplomb.balancer.expr.acl;
 
-/** What a test says while a message is still coming in. */
+/** Three-valued result of a test on a message that may still be incomplete. */
 public enum Outcome {
-    /** It holds. */
+    /** The test is true. */
     HOLDS,
-    /** It does not hold, and will not. */
+    /** The test is false, and more input cannot change that. */
     FAILS,
-    /** It does not hold now; more input may change that. */
+    /** The test is false for now, but more input may change that. */
     UNDECIDED;
 
     Outcome negated() {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** ACLs that need no declaration: manual section 7.4. */
+/** The predefined ACLs, which need no declaration (manual section 7.4). */
 public final class PredefinedAcls {
 
     private static final Map<String, String> DEFINITIONS =
@@ -48,12 +48,12 @@ public final class PredefinedAcls {
 
     private PredefinedAcls() {}
 
-    /** The ACL of this name, or null. */
+    /** Returns the ACL with this name, or null. */
     public static @Nullable Acl find(String name) {
         return BY_NAME.get(name);
     }
 
-    /** All of them. */
+    /** Returns all names. */
     public static NavigableSet<String> names() {
         return Collections.unmodifiableNavigableSet(new TreeSet<>(DEFINITIONS.keySet()));
     }

@@ -10,7 +10,7 @@ import java.util.function.LongBinaryOperator;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 
-/** Integers: manual section 7.3.1. */
+/** Integer arithmetic converters (manual section 7.3.1). */
 final class ArithmeticConverters {
 
     private ArithmeticConverters() {}
@@ -61,7 +61,7 @@ final class ArithmeticConverters {
                 .as((_, value) -> Value.of(test.test(number(value))));
     }
 
-    /** The number in a sample already cast to an integer. */
+    /** Unwraps a sample that has already been cast to an integer. */
     static long number(Value value) {
         return value instanceof Value.IntValue(long number) ? number : 0;
     }

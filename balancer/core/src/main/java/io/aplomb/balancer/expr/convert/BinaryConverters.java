@@ -19,7 +19,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Octets to text and back, addresses: manual section 7.3.1. */
+/** Converters for binary encodings and address masks (manual section 7.3.1). */
 final class BinaryConverters {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -89,12 +89,12 @@ final class BinaryConverters {
                 .as((_, value) -> decoded(Base64.getUrlDecoder(), TextConverters.text(value)));
     }
 
-    /** The octets of a sample already cast to octets. */
+    /** Unwraps a sample that has already been cast to binary. */
     static byte[] octets(Value value) {
         return value instanceof Value.BinaryValue(byte[] octets) ? octets : new byte[0];
     }
 
-    /** Base64 whose padding must be there. */
+    /** Decodes base64 with mandatory padding. */
     private static @Nullable Value padded(String text) {
         return text.length() % 4 == 0 ? decoded(Base64.getDecoder(), text) : null;
     }
@@ -109,7 +109,7 @@ final class BinaryConverters {
 
     private static @Nullable Value hexInteger(Value value) {
         String text = TextConverters.text(value);
-        // What does not fit is shifted out.
+        // Digits beyond 64 bits are shifted out.
         String low = "0" + text.substring(Math.max(0, text.length() - 16));
         return text.matches("[0-9a-fA-F]*") ? Value.of(Long.parseUnsignedLong(low, 16)) : null;
     }
@@ -131,7 +131,7 @@ final class BinaryConverters {
         };
     }
 
-    /** How the octets of one chunk are written. */
+    /** Formatter for the bytes of one chunk. */
     private interface ChunkText {
         String of(byte[] octets, int from, int to);
     }

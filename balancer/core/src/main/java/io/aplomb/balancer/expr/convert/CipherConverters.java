@@ -17,7 +17,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** AES both ways, but for {@code aes_gcm_dec} of {@link CryptoConverters}: manual 7.3.1. */
+/** AES encryption and decryption converters (manual section 7.3.1). {@code aes_gcm_dec} is in {@link CryptoConverters}. */
 final class CipherConverters {
 
     private static final int TAG_OCTETS = 16;
@@ -69,7 +69,7 @@ final class CipherConverters {
         }
     }
 
-    /** The tag goes into a variable, in base64 as {@code aes_gcm_dec} takes it. */
+    /** Compiles {@code aes_gcm_enc}, which stores the tag in a variable as base64, the form that {@code aes_gcm_dec} expects. */
     private static CompiledConverter sealed(Arguments arguments) throws ArgumentException {
         long bits = CryptoConverters.keyBits(arguments);
         Operand nonce = CryptoConverters.encodedOperand(arguments, 1);

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses read the way nginx reads them where it decides who a client is. */
+/** Converters that parse addresses as nginx does when it determines the client's address. */
 final class ClientAddresses {
 
     private static final Pattern WITH_PORT =
@@ -46,7 +46,7 @@ final class ClientAddresses {
         return !address.v6() || (v4 != null && address.equals(v4.toV6()));
     }
 
-    /** Counts from the end, so that nothing which the client wrote at the start is in the way. */
+    /** Returns the n-th address from the end of the list, so that entries the client put at the start have no effect. */
     private static @Nullable Value hop(String list, long number) {
         int start = list.length();
         int end = start;

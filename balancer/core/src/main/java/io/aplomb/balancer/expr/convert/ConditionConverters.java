@@ -12,7 +12,7 @@ import io.aplomb.balancer.expr.facts.LogFacts;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.function.Predicate;
 
-/** What passes only under a condition, and the names of errors: manual section 7.3.1. */
+/** The {@code when} and {@code x509_v_err_str} converters (manual section 7.3.1). */
 final class ConditionConverters {
 
     private static final int FIRST_ERROR_STATUS = 500;
@@ -57,7 +57,7 @@ final class ConditionConverters {
         };
     }
 
-    /** As {@code option dontlog-normal} has it (manual 8.2.5). */
+    /** Returns whether the stream failed, as defined by {@code option dontlog-normal} (manual section 8.2.5). */
     private static boolean failed(SampleContext context) {
         LogFacts log = context.logFacts();
         if (log == null) {
@@ -71,7 +71,7 @@ final class ConditionConverters {
                 || (http && log.status() >= FIRST_ERROR_STATUS);
     }
 
-    /** A service of the proxy, such as the statistics page, has answered. */
+    /** Returns whether an internal service, such as the statistics page, produced the response. */
     private static boolean answeredHere(SampleContext context) {
         LogFacts log = context.logFacts();
         return log != null && log.terminationState().charAt(0) == 'L';

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects converters while the registry is made. */
+/** Builder for the converter registry. */
 final class ConverterTable {
 
     private final Map<String, Converter> byName = new LinkedHashMap<>();
 
-    /** Starts a converter. */
+    /** Starts the definition of a converter. */
     Definition converter(String name) {
         return new Definition(name);
     }
@@ -25,7 +25,7 @@ final class ConverterTable {
         return byName;
     }
 
-    /** What is said of one converter, ended by {@link #as} or {@link #compiledBy}. */
+    /** Builder for one converter. Finish it with {@link #as} or {@link #compiledBy}. */
     final class Definition {
         private final String name;
         private List<Parameter> parameters = List.of();
@@ -47,12 +47,12 @@ final class ConverterTable {
             return this;
         }
 
-        /** For a converter without arguments. */
+        /** Registers a converter without arguments. */
         void as(CompiledConverter converter) {
             compiledBy(_ -> converter);
         }
 
-        /** For a converter with arguments. */
+        /** Registers a converter with arguments. */
         void compiledBy(Converter.Compiler compiler) {
             Signature signature =
                     new Signature(name, List.of(), parameters, input, output, Set.of());

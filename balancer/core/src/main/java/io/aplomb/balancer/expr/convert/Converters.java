@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All converters by name. Immutable. */
+/** Registry of all converters by name. Immutable. */
 public final class Converters {
 
-    private static final String NO_DETECTION = "there is no device detection";
+    private static final String NO_DETECTION = "device detection is not supported";
 
     private static final NavigableMap<String, String> UNAVAILABLE =
             Collections.unmodifiableNavigableMap(
@@ -25,22 +25,22 @@ public final class Converters {
 
     private Converters() {}
 
-    /** The converter of this name, or null. */
+    /** Returns the converter with this name, or null. */
     public static @Nullable Converter find(String name) {
         return BY_NAME.get(name);
     }
 
-    /** Why a converter HAProxy has is not here, or null. */
+    /** Returns the reason why a HAProxy converter is unsupported, or null. */
     public static @Nullable String whyUnavailable(String name) {
         return UNAVAILABLE.get(name);
     }
 
-    /** All names. */
+    /** Returns the names of all converters. */
     public static NavigableSet<String> names() {
         return Collections.unmodifiableNavigableSet(new TreeSet<>(BY_NAME.keySet()));
     }
 
-    /** All names of HAProxy's that are refused, with the reason. */
+    /** Returns the unsupported HAProxy converters, each with the reason. */
     public static Map<String, String> unavailable() {
         return UNAVAILABLE;
     }

@@ -23,7 +23,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** Digests, codes and decryption: manual section 7.3.1. */
+/** Digest, HMAC and AES-GCM decryption converters (manual section 7.3.1). */
 final class CryptoConverters {
 
     private CryptoConverters() {}
@@ -60,7 +60,7 @@ final class CryptoConverters {
                 .compiledBy(CryptoConverters::decryption);
     }
 
-    /** OpenSSL's word for a digest as Java's: sha256 is SHA-256, md5 is MD5. */
+    /** Maps an OpenSSL digest name to the JDK's, for example sha256 to SHA-256. */
     private static String digestName(String openssl) {
         return openssl.toUpperCase(Locale.ROOT)
                 .replaceFirst("^RSA-", "")
@@ -102,7 +102,8 @@ final class CryptoConverters {
             }
             try {
                 Mac mac = Mac.getInstance(algorithm);
-                // Keys are padded with zeros (RFC 2104 section 2); the JDK takes no empty one.
+                // Keys are padded with zeros (RFC 2104 section 2), and the JDK rejects an empty
+                // key.
                 mac.init(new SecretKeySpec(secret.length == 0 ? new byte[1] : secret, algorithm));
                 return Value.of(mac.doFinal(BinaryConverters.octets(value)));
             } catch (GeneralSecurityException refused) {
@@ -111,7 +112,7 @@ final class CryptoConverters {
         };
     }
 
-    /** The first argument of ciphers. */
+    /** Returns the validated key size, which is the first argument of the cipher converters. */
     static long keyBits(Arguments arguments) throws ArgumentException {
         long bits = arguments.integer(0);
         if (bits != 128 && bits != 192 && bits != 256) {
@@ -153,7 +154,7 @@ final class CryptoConverters {
         }
     }
 
-    /** A variable, or base64 that is checked now. */
+    /** Returns an operand that is a variable or a base64 literal. A literal is validated immediately. */
     static Operand encodedOperand(Arguments arguments, int index) throws ArgumentException {
         Operand operand = Operand.text(arguments, index);
         if (operand.variable() == null && decode(arguments.text(index)) == null) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of the Financial Information eXchange protocol: manual section 7.3.1. */
+/** Converters for Financial Information eXchange (FIX) messages (manual section 7.3.1). */
 final class FixConverters {
 
     private static final char DELIMITER = 1;
@@ -23,7 +23,7 @@ final class FixConverters {
     private static final String MESSAGE_TYPE = "35";
     private static final String CHECK_SUM = "10";
 
-    /** {@code 10=ddd} and its delimiter. */
+    /** Length of {@code 10=ddd} and its delimiter. */
     private static final int CHECK_SUM_LENGTH = 7;
 
     private static final Set<String> VERSIONS =
@@ -76,7 +76,7 @@ final class FixConverters {
         return null;
     }
 
-    /** Null while the end of the message has not come. */
+    /** Returns whether the message is valid, or null while it is incomplete. */
     private static @Nullable Value validity(String message) {
         if (VERSIONS.stream()
                 .map(version -> BEGIN_STRING + "=" + version + DELIMITER + BODY_LENGTH + "=")
@@ -114,7 +114,7 @@ final class FixConverters {
                 && Integer.parseInt(last.value) == (sum & 0xFF);
     }
 
-    /** The fields up to the checksum, or null when one of them is not a number and a value. */
+    /** Returns the fields up to the checksum, or null if one is not a numeric tag with a value. */
     private static @Nullable List<Field> fields(String message) {
         List<Field> fields = new ArrayList<>();
         int at = 0;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the field {@code Forwarded} tells (RFC 7239): manual section 7.3.1. */
+/** Converters for the {@code Forwarded} header (RFC 7239; manual section 7.3.1). */
 final class ForwardedConverters {
 
     private static final List<String> FIELDS = List.of("proto", "host", "for", "by");

@@ -8,17 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the value of the field {@code Forwarded} (RFC 7239, section 4). */
+/** Parser for the value of the {@code Forwarded} header (RFC 7239, section 4). */
 final class ForwardedField {
 
     private static final int MAX_PORT = 65_535;
 
-    /** A token, or a quoted string without escapes, of which none of the parameters has need. */
+    /** A parameter whose value is a token or a quoted string. Escapes are rejected because no parameter needs them. */
     private static final Pattern PAIR =
             Pattern.compile(
                     "(?<name>[a-zA-Z]+)=(?:(?<token>[-!#$%&'*+.^_`|~0-9a-zA-Z]+)|\"(?<quoted>[^\"\\\\]*)\")");
 
-    /** Section 6: a name, and a port that may be hidden behind a word too. */
+    /** A node name and an optional port, either of which may be obfuscated (section 6). */
     private static final Pattern NODE =
             Pattern.compile(
                     "(?<name>\\[[0-9a-fA-F:.]+\\]|[0-9.]+|unknown|_[-._0-9a-zA-Z]+)"
@@ -29,14 +29,10 @@ final class ForwardedField {
 
     private ForwardedField() {}
 
-    /**
-     * Who forwarded, as section 6 has it.
-     *
-     * @param address null for a name that hides it
-     */
+    /** A node identifier (section 6). @param address null for an obfuscated or unknown name */
     record Node(String name, @Nullable IpAddress address, @Nullable String port) {}
 
-    /** The parameters of the last proxy; null when the value breaks the rules anywhere. */
+    /** Returns the parameters of the last element, or null if any part of the value is invalid. */
     static @Nullable Map<String, String> last(String value) {
         Map<String, String> last = null;
         for (String element : value.split(",", -1)) {
@@ -74,7 +70,7 @@ final class ForwardedField {
         };
     }
 
-    /** A node of {@code for} or {@code by}, null when it is none. */
+    /** Parses the node of a {@code for} or {@code by} parameter. Returns null if it is invalid. */
     static @Nullable Node node(String text) {
         Matcher matcher = NODE.matcher(text);
         if (!matcher.matches()) {

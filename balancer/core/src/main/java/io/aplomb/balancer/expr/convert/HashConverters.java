@@ -11,7 +11,7 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.hash.KeyHash;
 import io.aplomb.base.hash.XxHash;
 
-/** Hashes that are not for security: manual section 7.3.1. */
+/** Non-cryptographic hash converters (manual section 7.3.1). */
 final class HashConverters {
 
     private HashConverters() {}

@@ -1,11 +1,6 @@
 package io.aplomb.balancer.expr.convert;
 
-/**
- * A Host field's value taken apart: RFC 9110 section 7.2.
- *
- * @param host without port, brackets of an IPv6 address kept
- * @param port 0 when there is none
- */
+/** Parsed value of a Host header (RFC 9110 section 7.2). @param host the host without the port; an IPv6 address keeps its brackets @param port 0 if absent */
 record HostText(String host, int port) {
 
     static HostText of(String text) {

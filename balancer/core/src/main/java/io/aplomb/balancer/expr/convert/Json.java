@@ -9,16 +9,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads JSON (RFC 8259) into a tree; bounded in depth. Texts are octets, one char each, as
- * everywhere in this module: {@link Octets}.
- */
+/** Parser from JSON (RFC 8259) to a tree of bounded depth. As everywhere in this module, strings hold one char per byte; see {@link Octets}. */
 public final class Json {
 
-    /** Deeper than this is refused: the reader recurses. */
+    /** Maximum nesting depth, which bounds the parser's recursion. */
     private static final int MAX_DEPTH = 64;
 
-    /** A value of the tree. */
+    /** A JSON value. */
     public sealed interface Node {}
 
     public record Text(String text) implements Node {}
@@ -47,7 +44,7 @@ public final class Json {
         this.text = text;
     }
 
-    /** The tree, or null when the text is not JSON. What follows the value is ignored. */
+    /** Returns the parsed tree, or null if the text is not JSON. Ignores anything after the first value. */
     public static @Nullable Node read(String text) {
         try {
             return new Json(text).value(0);
@@ -140,7 +137,7 @@ public final class Json {
         }
     }
 
-    /** The UTF-8 octets of a code unit, one char each. */
+    /** Parses a Unicode escape and returns the code unit's UTF-8 encoding as a byte string. */
     private String unicode() throws Malformed {
         if (at + 4 > text.length() || !text.substring(at, at + 4).matches("[0-9a-fA-F]{4}")) {
             throw new Malformed();

@@ -13,7 +13,7 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** JSON: manual section 7.3.1. */
+/** JSON converters (manual section 7.3.1). */
 final class JsonConverters {
 
     private JsonConverters() {}
@@ -34,10 +34,10 @@ final class JsonConverters {
                         });
     }
 
-    /** A path into JSON and the type wanted there. */
+    /** A JSON path and the requested output type. */
     record Query(JsonPath path, boolean integer) {
 
-        /** Reads the two arguments from that index on. */
+        /** Parses the path and output type from the two arguments starting at the index. */
         static Query of(Arguments arguments, int index) throws ArgumentException {
             JsonPath path = JsonPath.parse(arguments.text(index));
             if (path == null) {
@@ -47,7 +47,7 @@ final class JsonConverters {
             String type = arguments.text(index + 1, "");
             if (!type.isEmpty() && !type.equals("int")) {
                 throw new ArgumentException(
-                        index + 1, "output_type '" + type + "' is not supported; 'int' is");
+                        index + 1, "output_type '" + type + "' is not supported; expected 'int'");
             }
             return new Query(path, type.equals("int"));
         }

@@ -2,13 +2,7 @@ package io.aplomb.balancer.expr.convert;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the inside of a JSON string out of octets taken as ASCII or UTF-8 (RFC 8259 section 7).
- *
- * @param utf8 whether octets above 127 are decoded
- * @param skipErrors whether bad sequences are left out; else they make it fail
- * @param permissive whether overlong sequences are taken for what they stand for
- */
+/** Escapes ASCII or UTF-8 bytes for use inside a JSON string (RFC 8259 section 7). @param utf8 whether bytes above 127 are decoded as UTF-8 @param skipErrors whether invalid sequences are dropped instead of causing a failure @param permissive whether overlong sequences are accepted */
 record JsonEscape(boolean utf8, boolean skipErrors, boolean permissive) {
 
     private static final int BAD = -1;
@@ -58,7 +52,7 @@ record JsonEscape(boolean utf8, boolean skipErrors, boolean permissive) {
         }
     }
 
-    /** How many octets belong together: what the first announces, as far as they continue it. */
+    /** Returns the length of the sequence: the lead byte plus the continuation bytes that it declares and that are present. */
     private static int sequenceLength(String octets, int at) {
         int first = octets.charAt(at);
         int announced =

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code $.name.other[2]}; a dot in a name is written {@code \.}. */
+/** JSON path of the form {@code $.name.other[2]}. A dot within a name is written {@code \.}. */
 final class JsonPath {
 
     private sealed interface Step {}
@@ -19,7 +19,7 @@ final class JsonPath {
         this.steps = steps;
     }
 
-    /** The path, or null when the text is none. */
+    /** Parses a path. Returns null if it is invalid. */
     static @Nullable JsonPath parse(String text) {
         if (!text.startsWith("$")) {
             return null;
@@ -58,7 +58,7 @@ final class JsonPath {
         return at;
     }
 
-    /** What lies there, or null. */
+    /** Returns the node at this path, or null. */
     Json.@Nullable Node find(Json.Node root) {
         Json.Node node = root;
         for (Step step : steps) {

@@ -29,7 +29,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** JSON Web Tokens: manual section 7.3.1, RFC 7515, RFC 7518 and RFC 7519. */
+/** JSON Web Token converters (manual section 7.3.1; RFC 7515, RFC 7518 and RFC 7519). */
 final class JwtConverters {
 
     private static final int FAILED = 0;
@@ -39,7 +39,7 @@ final class JwtConverters {
     private static final int INVALID_TOKEN = -3;
     private static final int UNKNOWN_CERTIFICATE = -5;
 
-    /** Algorithms of RFC 7518 section 3.1 as Java names them. */
+    /** JDK names of the algorithms in RFC 7518 section 3.1. */
     private static final Map<String, String> ALGORITHMS =
             Map.of(
                     "HS256", "HmacSHA256",
@@ -157,8 +157,8 @@ final class JwtConverters {
         if (signature == null || signature.length == 0) {
             return INVALID_TOKEN;
         }
-        // No padding (RFC 7515 section 2); the path of a public key is no secret (RFC 8725 section
-        // 2.1).
+        // Reject padding (RFC 7515 section 2), and never use the path of a public key as an HMAC
+        // secret (RFC 8725 section 2.1).
         if (encoded.endsWith("=") || (key != null && java.startsWith("Hmac"))) {
             return FAILED;
         }
@@ -173,7 +173,7 @@ final class JwtConverters {
                 return UNKNOWN_CERTIFICATE;
             }
             if (algorithm.startsWith("ES") && signature.length % 2 != 0) {
-                return INVALID_TOKEN; // not two numbers of one size (RFC 7518 section 3.4)
+                return INVALID_TOKEN; // not two integers of equal size (RFC 7518 section 3.4)
             }
             Signature verifier = Signature.getInstance(java);
             verifier.initVerify(key);
@@ -184,7 +184,7 @@ final class JwtConverters {
         }
     }
 
-    /** The key of a certificate or public key file; null when the argument is a plain secret. */
+    /** Loads the key from a certificate or public key file. Returns null if the argument is a plain secret. */
     private static @Nullable PublicKey publicKey(Arguments arguments) throws ArgumentException {
         String path = arguments.text(1);
         List<String> lines = arguments.resources().lines(path);
@@ -211,7 +211,8 @@ final class JwtConverters {
     private static PublicKey rawKey(String pem) throws GeneralSecurityException {
         String body = pem.replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
         X509EncodedKeySpec encoded = new X509EncodedKeySpec(Base64.getDecoder().decode(body));
-        // The algorithm's identifier stands inside; trying both kinds is simpler than reading it.
+        // The key contains its algorithm identifier, but trying both algorithms is simpler than
+        // parsing it.
         try {
             return KeyFactory.getInstance("RSA").generatePublic(encoded);
         } catch (GeneralSecurityException notRsa) {

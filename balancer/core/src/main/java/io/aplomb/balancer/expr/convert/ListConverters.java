@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Parts of a delimited text, and the language list: manual section 7.3.1. */
+/** The {@code field}, {@code word} and {@code language} converters (manual section 7.3.1). */
 final class ListConverters {
 
     private ListConverters() {}
@@ -62,7 +62,7 @@ final class ListConverters {
         };
     }
 
-    /** The text from one part on, over some parts; counted from the end, up to that part. */
+    /** Returns {@code count} parts starting at the index or, for a negative index, ending at it. */
     private static @Nullable Value extract(String text, List<Span> spans, int index, int count) {
         int size = spans.size();
         if (Math.abs((long) index) > size) {
@@ -77,14 +77,15 @@ final class ListConverters {
             last = size + index;
             first = count == 0 ? 0 : (int) Math.max(0L, (long) last - count + 1);
         }
-        // More words than there are reach to the edge of the text, delimiters included.
+        // If the count exceeds the available parts, extend to the edge of the text, including
+        // delimiters.
         boolean all = count == 0 || count > last - first + 1;
         int start = all && index < 0 ? 0 : spans.get(first).start;
         return Value.of(
                 text.substring(start, all && index > 0 ? text.length() : spans.get(last).end));
     }
 
-    /** Fields lie between any two delimiters; words are the parts that are not empty. */
+    /** Splits the text at delimiters. {@code field} keeps empty parts; {@code word} skips them. */
     private static List<Span> spans(String text, String delimiters, boolean words) {
         List<Span> spans = new ArrayList<>();
         int start = 0;
@@ -99,7 +100,7 @@ final class ListConverters {
         return spans;
     }
 
-    /** The listed language with the highest q-factor, the first of equals: RFC 9110 12.5.4. */
+    /** Returns the known language with the highest q-value, the first one on a tie (RFC 9110 section 12.5.4). */
     private static @Nullable String bestLanguage(String accepted, List<String> known) {
         String best = null;
         int bestQuality = 0;
@@ -124,7 +125,7 @@ final class ListConverters {
         return known.contains(base) ? base : null;
     }
 
-    /** In thousandths; what is no q-factor counts as 1. */
+    /** Returns the q-value in thousandths. An invalid parameter counts as q=1. */
     private static int quality(String parameter) {
         if (!parameter.matches("q=[01](\\.\\d{0,3})?")) {
             return 1000;

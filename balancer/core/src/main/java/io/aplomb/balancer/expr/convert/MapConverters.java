@@ -19,7 +19,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Maps from files of two columns: manual section 7.3.1, {@code map_<match>_<output>}. */
+/** The {@code map_<match>_<output>} converters, which look up samples in two-column files (manual section 7.3.1). */
 final class MapConverters {
 
     private static final List<MatchMethod> METHODS =
@@ -60,7 +60,7 @@ final class MapConverters {
         };
     }
 
-    /** Gives the key of the entry that matches, as the file has it. */
+    /** Registers a converter that returns the key of the matching entry, as written in the file. */
     private static void key(ConverterTable table, String name, MatchMethod method) {
         table.converter(name)
                 .turns(input(method), SampleType.STR)

@@ -10,7 +10,7 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.List;
 import java.util.Locale;
 
-/** The first packet of an MQTT client or server: manual section 7.3.1. */
+/** Converters that inspect the first packet of an MQTT client or server (manual section 7.3.1). */
 final class MqttConverters {
     private static final List<String> OF_CONNECT =
             List.of(

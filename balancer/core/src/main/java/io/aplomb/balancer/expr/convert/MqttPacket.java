@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A CONNECT or CONNACK of MQTT 3.1, 3.1.1 or 5.0. Sections are those of the OASIS standard 5.0. */
+/** Parsed CONNECT or CONNACK packet of MQTT 3.1, 3.1.1 or 5.0. Section numbers refer to the OASIS MQTT 5.0 standard. */
 final class MqttPacket {
     static final int CONNECT = 1;
     static final int CONNACK = 2;
@@ -18,7 +18,7 @@ final class MqttPacket {
     private static final int PASSWORD_FLAG = 0x40;
     private static final int USER_FLAG = 0x80;
 
-    /** How a property is written: section 2.2.2.2. */
+    /** Encoding of a property (section 2.2.2.2). */
     private enum Form {
         BYTE,
         SHORT,
@@ -38,7 +38,7 @@ final class MqttPacket {
         in = ByteBuffer.wrap(octets);
     }
 
-    /** Null while its end has not come. */
+    /** Parses a packet. Returns null while it is incomplete. */
     static @Nullable MqttPacket read(byte[] octets) {
         MqttPacket packet = new MqttPacket(octets);
         try {
@@ -56,7 +56,7 @@ final class MqttPacket {
         return valid;
     }
 
-    /** A field by its name or a property by its number; one that is left out is empty or 0. */
+    /** Returns a field by name or a property by number. An omitted one is empty or 0. */
     @Nullable String field(int ofType, String name) {
         if (!valid || type != ofType || (isProperty(name) && !hasProperties)) {
             return null;
@@ -65,7 +65,7 @@ final class MqttPacket {
         return fields.getOrDefault(name, number ? "0" : "");
     }
 
-    /** Section 2.1; returns whether enough has come to judge it. */
+    /** Parses the packet (section 2.1). Returns whether enough data has arrived to decide its validity. */
     private boolean parse() {
         int first = octet();
         type = first >> 4;
@@ -82,7 +82,7 @@ final class MqttPacket {
         return true;
     }
 
-    /** Section 3.1. */
+    /** Parses a CONNECT packet (section 3.1). */
     private boolean connect() {
         String protocol = text("protocol_name");
         int version = number("protocol_version", octet());
@@ -113,7 +113,7 @@ final class MqttPacket {
         return true;
     }
 
-    /** Section 3.2; only its length tells the version. */
+    /** Parses a CONNACK packet (section 3.2), whose version can only be inferred from its length. */
     private boolean connack() {
         int flags = number("flags", octet());
         number("reason_code", octet());
@@ -156,7 +156,7 @@ final class MqttPacket {
         };
     }
 
-    /** Section 1.5.5; -1 for one of more than four octets. */
+    /** Reads a variable byte integer (section 1.5.5). Returns -1 if it is longer than four bytes. */
     private int variableInteger() {
         int value = 0;
         for (int i = 0; i < Integer.BYTES; i++) {

@@ -8,10 +8,10 @@ import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** An argument that is a constant or the name of a variable. */
+/** Converter argument that is either a constant or a variable. */
 record Operand(@Nullable Value constant, @Nullable VariableName variable) {
 
-    /** An integer or a variable. */
+    /** Parses an argument that is an integer or a variable name. */
     static Operand integer(Arguments arguments, int index) throws ArgumentException {
         String text = arguments.text(index);
         VariableName variable = VariableName.parse(text);
@@ -25,14 +25,14 @@ record Operand(@Nullable Value constant, @Nullable VariableName variable) {
         }
     }
 
-    /** A variable where the text is the name of one, else the text itself. */
+    /** Parses an argument as a variable name if it is one, otherwise as literal text. */
     static Operand text(Arguments arguments, int index) {
         String text = arguments.text(index);
         VariableName variable = VariableName.parse(text);
         return variable == null ? new Operand(Value.of(text), null) : new Operand(null, variable);
     }
 
-    /** The value as that type; null when the variable is not set or cannot be cast. */
+    /** Returns the value cast to the type, or null if the variable is not set or the cast fails. */
     @Nullable Value value(SampleContext context, SampleType type) {
         Value value = variable == null ? constant : context.variables().get(variable);
         return value == null ? null : value.castTo(type);

@@ -4,21 +4,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The path of a request as what it names, whatever way it was written: so that a rule for {@code
- * /admin} also sees {@code //x/..%2f%61dmin}.
- */
+/** Normalization and encoding of request paths, so that a rule for {@code /admin} also matches {@code //x/..%2f%61dmin}. */
 final class PathText {
 
     private static final String ENCODED = " #%?\"<>\\^`{|}";
 
     private PathText() {}
 
-    /**
-     * The path decoded, with doubled slashes as one and without dot segments (RFC 3986 section
-     * 5.2.4), each of them also where it was percent-encoded. Null for one that is wrongly encoded,
-     * does not begin at the root, or leaves it.
-     */
+    /** Decodes the path, then merges repeated slashes and removes dot segments (RFC 3986 section 5.2.4). Returns null if the path is badly encoded, does not start at the root, or escapes the root. */
     static @Nullable String clean(String path) {
         String decoded = UrlConverters.decode(path.replace("+", "%2B"), false);
         if (decoded == null || !decoded.startsWith("/") || decoded.indexOf('\0') >= 0) {
@@ -41,7 +34,7 @@ final class PathText {
         return folder && !segments.isEmpty() ? joined + "/" : joined;
     }
 
-    /** The path with what may not stand in a request's target percent-encoded. */
+    /** Percent-encodes the characters that are not allowed in a request target. */
     static String encode(String path) {
         StringBuilder out = new StringBuilder(path.length());
         for (int i = 0; i < path.length(); i++) {

@@ -14,10 +14,10 @@ import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Fields of protocol buffers messages, bare or in gRPC frames: manual section 7.3.1. */
+/** Converters that extract fields from Protocol Buffers messages, plain or in gRPC frames (manual section 7.3.1). */
 final class ProtobufConverters {
 
-    /** Compressed flag and length before a gRPC message. */
+    /** Size of the compression flag and length that precede a gRPC message. */
     private static final int GRPC_HEADER = 5;
 
     private static final int VARINT = 0;
@@ -82,7 +82,7 @@ final class ProtobufConverters {
         return FIXED32_TYPES.contains(type) ? FIXED32 : -1;
     }
 
-    /** The octets of the field at the end of the path, or null. */
+    /** Returns the bytes of the field at the end of the path, or null. */
     private static byte @Nullable [] find(byte[] message, int[] path, int wire, String type) {
         byte[] inside = message;
         for (int i = 0; i < path.length; i++) {

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Look-ups by the sample: backends, servers, stick tables (manual section 7.3.1). */
+/** Converters that use the sample to look up a backend, server or stick table entry (manual section 7.3.1). */
 final class StateConverters {
 
     private static final Map<String, TableDataType> FIGURES =
@@ -80,7 +80,7 @@ final class StateConverters {
                 table,
                 "table_inc_gpc",
                 (entry, index) -> entry.increment(TableDataType.GPC, index));
-        // HAProxy counts the look-up itself.
+        // HAProxy counts the lookup itself as a tracker.
         table.converter("table_trackers")
                 .turns(ANY, SINT)
                 .takes(TABLE)
@@ -111,7 +111,7 @@ final class StateConverters {
         @Nullable Long of(TableEntry entry, int index);
     }
 
-    /** Changes an element of the entry, which is made if there is none. */
+    /** Registers a converter that updates an array element, creating the entry if necessary. */
     private static void changing(ConverterTable table, String name, Change change) {
         table.converter(name)
                 .turns(ANY, SINT)
@@ -196,7 +196,7 @@ final class StateConverters {
         return server == null ? null : Value.of(server.queued());
     }
 
-    /** Without a name it is the table of the proxy that the stream is in. */
+    /** Returns the named table or, for an empty name, the table of the stream's current proxy. */
     private static @Nullable TableView named(SampleContext context, String name) {
         if (!name.isEmpty()) {
             return context.tables().table(name);

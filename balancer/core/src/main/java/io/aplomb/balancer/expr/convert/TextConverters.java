@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Text to text: manual section 7.3.1. */
+/** String converters (manual section 7.3.1). */
 final class TextConverters {
 
     private TextConverters() {}
@@ -104,7 +104,7 @@ final class TextConverters {
         table.converter(name).as((_, value) -> Value.of(operator.apply(text(value))));
     }
 
-    /** The text of a sample already cast to text. */
+    /** Unwraps a sample that has already been cast to text. */
     static String text(Value value) {
         return value instanceof Value.TextValue(String text) ? text : "";
     }
@@ -131,14 +131,14 @@ final class TextConverters {
         return out.toString();
     }
 
-    /** A domain with its labels in the other order, null when one is empty. */
+    /** Returns the domain with its labels reversed, or null if a label is empty. */
     private static @Nullable Value labelsReversed(String domain) {
         String name = domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain;
         List<String> labels = List.of(name.split("\\.", -1));
         return labels.contains("") ? null : Value.of(String.join(".", labels.reversed()));
     }
 
-    /** The value of the first parameter of that name; empty without an equals sign. */
+    /** Returns the value of the first parameter with this name. It is empty if the parameter has no equals sign. */
     private static @Nullable String parameter(String text, String name, String delimiter) {
         for (int start = 0; start <= text.length(); ) {
             int end = delimiter.isEmpty() ? -1 : text.indexOf(delimiter, start);
@@ -183,7 +183,7 @@ final class TextConverters {
     private static CompiledConverter substitution(Arguments arguments) throws ArgumentException {
         String flags = arguments.text(2, "");
         if (!flags.matches("[gi]*")) {
-            throw new ArgumentException(2, "'" + flags + "' has other flags than 'g' and 'i'");
+            throw new ArgumentException(2, "'" + flags + "' contains flags other than 'g' and 'i'");
         }
         boolean all = flags.indexOf('g') >= 0;
         Pattern regex;
@@ -199,7 +199,7 @@ final class TextConverters {
         return (_, value) -> Value.of(substitute(regex, text(value), replacement, all));
     }
 
-    /** As sed does: the first match, or all of them; {@code \1} stands for a group. */
+    /** Replaces the first match or all matches, like sed. {@code \1} refers to a group. */
     static String substitute(Pattern regex, String text, String replacement, boolean all) {
         Matcher matcher = Regexes.search(regex, text);
         StringBuilder out = new StringBuilder();

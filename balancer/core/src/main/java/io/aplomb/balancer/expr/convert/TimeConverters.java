@@ -21,7 +21,7 @@ import java.time.ZonedDateTime;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Dates: manual section 7.3.1. */
+/** Date formatting converters (manual section 7.3.1). */
 final class TimeConverters {
 
     private static final Parameter FORMAT = required("format", ArgumentType.TEXT);
@@ -83,7 +83,7 @@ final class TimeConverters {
         };
     }
 
-    /** What finer units add after the seconds: {@code .123}. */
+    /** Returns the fractional seconds for a sub-second unit, such as {@code .123}. */
     private static String fraction(ZonedDateTime date, long perSecond) {
         if (perSecond == 1) {
             return "";

@@ -7,7 +7,7 @@ import io.aplomb.balancer.expr.ArgumentType;
 import io.aplomb.balancer.expr.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** Percent-encoding: RFC 3986 section 2.1. */
+/** Converters for percent-encoding (RFC 3986 section 2.1) and path normalization. */
 final class UrlConverters {
 
     private static final String HEX = "0123456789ABCDEF";
@@ -34,13 +34,13 @@ final class UrlConverters {
                             String type = arguments.text(0, "query");
                             if (!type.isEmpty() && !type.equals("query")) {
                                 throw new ArgumentException(
-                                        0, "'" + type + "' is no encoding type; 'query' is");
+                                        0, "'" + type + "' is not a valid encoding type; expected 'query'");
                             }
                             return (_, value) -> Value.of(encode(TextConverters.text(value)));
                         });
     }
 
-    /** Null when a percent sign is not followed by two hexadecimal digits. */
+    /** Decodes the text. Returns null if a percent sign is not followed by two hexadecimal digits. */
     static @Nullable String decode(String text, boolean inForm) {
         StringBuilder out = new StringBuilder(text.length());
         boolean form = inForm;
@@ -65,7 +65,7 @@ final class UrlConverters {
         return out.toString();
     }
 
-    /** Encodes all but letters, digits and {@code - . _ ~}. */
+    /** Encodes everything except letters, digits and {@code - . _ ~}. */
     static String encode(String text) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What reads or sets variables and captures: manual section 7.3.1. */
+/** Converters that read or set variables and captures (manual section 7.3.1). */
 final class VariableConverters {
 
     private static final Parameter CONDITION = optional("condition", ArgumentType.TEXT);

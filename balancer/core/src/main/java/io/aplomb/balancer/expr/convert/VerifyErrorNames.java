@@ -36,7 +36,7 @@ final class VerifyErrorNames {
 
     private VerifyErrorNames() {}
 
-    /** The name, or the number itself where it has none here. */
+    /** Returns the name, or the number as text if the name is unknown. */
     static String of(long number) {
         return number >= 0 && number < BY_NUMBER.size()
                 ? BY_NUMBER.get((int) number)

@@ -1,4 +1,4 @@
-/** Converters of HAProxy's manual, section 7.3.1, grouped by what they work on. */
+/** Converters from section 7.3.1 of the HAProxy manual, grouped by the kind of data they process. */
 @NullMarked
 package io.aplomb.balancer.expr.convert;
 

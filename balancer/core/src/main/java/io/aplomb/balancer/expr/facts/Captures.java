@@ -2,27 +2,27 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** What was kept of a request and its response for logs and later rules. */
+/** Parts of a request and its response, saved for logs and later rules. */
 public interface Captures {
 
-    /** The request line as it came, null when none was read. */
+    /** Returns the request line as received, or null if none was read. */
     @Nullable String requestLine();
 
-    /** Text of a request slot ({@code capture request header}), null when empty. */
+    /** Returns the text in a request slot ({@code capture request header}), or null if it is empty. */
     @Nullable String request(int slot);
 
-    /** Text of a response slot, null when empty. */
+    /** Returns the text in a response slot, or null if it is empty. */
     @Nullable String response(int slot);
 
-    /** How many request slots there are. */
+    /** Returns the number of request slots. */
     int requestSlots();
 
-    /** How many response slots there are. */
+    /** Returns the number of response slots. */
     int responseSlots();
 
-    /** Fills a request slot; longer text than the slot is cut. */
+    /** Fills a request slot, truncating the text to the slot's length. */
     void captureRequest(int slot, String text);
 
-    /** Fills a response slot; longer text than the slot is cut. */
+    /** Fills a response slot, truncating the text to the slot's length. */
     void captureResponse(int slot, String text);
 }

@@ -2,12 +2,12 @@ package io.aplomb.balancer.expr.facts;
 
 import java.util.HexFormat;
 
-/** The cipher suites that clients of today offer: IANA's numbers and OpenSSL's names. */
+/** Mapping from IANA numbers to OpenSSL names for the cipher suites that current clients offer. */
 public final class CipherSuites {
 
     private CipherSuites() {}
 
-    /** The name, or four hexadecimal digits for any other suite. */
+    /** Returns the OpenSSL name, or four hexadecimal digits for an unknown suite. */
     public static String name(int code) {
         return switch (code) {
             case 0x002F -> "AES128-SHA";

@@ -6,14 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * The lists of a ClientHello as they were on the wire, without their lengths (RFC 8446 section
- * 4.1.2).
- *
- * @param version {@code legacy_version}: 0x0303 for TLS 1.2 and 1.3
- * @param ciphersHash XXH64 of all cipher suites, also of those that were cut off
- * @param extensions their types
- */
+/** Lists from a ClientHello in wire format, without their length prefixes (RFC 8446 section 4.1.2). @param version {@code legacy_version}: 0x0303 for TLS 1.2 and 1.3 @param ciphersHash XXH64 of all cipher suites, including those lost to truncation @param extensions the extension types */
 public record ClientOffer(
         int version,
         long ciphersHash,
@@ -24,7 +17,7 @@ public record ClientOffer(
         Bytes versions,
         Bytes signatures) {
 
-    /** What fits into {@code tune.ssl.capture-buffer-size}, which is filled list after list. */
+    /** Returns a copy truncated to fit {@code tune.ssl.capture-buffer-size}. The lists fill the buffer in order. */
     public ClientOffer within(int roomBytes) {
         int left = roomBytes;
         List<Bytes> kept = new ArrayList<>();
@@ -45,7 +38,7 @@ public record ClientOffer(
                 kept.get(5));
     }
 
-    /** The 16-bit numbers of one of the lists. */
+    /** Returns the 16-bit values in one of the lists. */
     public static IntStream codes(Bytes list) {
         return IntStream.range(0, list.length() / 2)
                 .map(index -> (list.at(2 * index) & 0xFF) << 8 | (list.at(2 * index + 1) & 0xFF));

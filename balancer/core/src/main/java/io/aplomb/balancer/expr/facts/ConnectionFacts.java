@@ -3,26 +3,23 @@ package io.aplomb.balancer.expr.facts;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One connection, of the client or to the server. Addresses are null on a unix socket; a port
- * without address is 0.
- */
+/** Properties of a client or server connection. On a unix socket, addresses are null and ports are 0. */
 public interface ConnectionFacts {
 
-    /** The {@link #errorCode} of one that a server refused: HAProxy has no number for that. */
+    /** The {@link #errorCode} of a connection that the server refused, for which HAProxy has no code. */
     int NEVER_OPEN = -1;
 
-    /** Who opened it; after the PROXY protocol, who it says. On the server side our own address. */
+    /** Returns the source address, as overridden by any PROXY header. On the server side, this is the local address. */
     @Nullable IpAddress source();
 
     int sourcePort();
 
-    /** Where it was opened to, before any redirection; on the server side the server. */
+    /** Returns the original destination address, before any redirection. On the server side, this is the server's address. */
     @Nullable IpAddress destination();
 
     int destinationPort();
 
-    /** Where it arrived, whatever the packet filter, a PROXY header or rules say. */
+    /** Returns the socket's local address, regardless of packet filter redirection, a PROXY header or rules. */
     default @Nullable IpAddress socketAddress() {
         return destination();
     }
@@ -31,40 +28,34 @@ public interface ConnectionFacts {
         return destinationPort();
     }
 
-    /** Whether the source address belongs to this machine. */
+    /** Returns whether the source address belongs to this machine. */
     boolean sourceIsLocal();
 
-    /** Whether the destination address belongs to this machine. */
+    /** Returns whether the destination address belongs to this machine. */
     boolean destinationIsLocal();
 
-    /** TLS of this connection, null when it has none or it is not established. */
+    /** Returns the TLS properties, or null if the connection has no established TLS session. */
     @Nullable TlsFacts tls();
 
-    /** 1 for HTTP/1.x, 2 for HTTP/2, 3 for HTTP/3, 0 when not HTTP. */
+    /** Returns 1 for HTTP/1.x, 2 for HTTP/2, 3 for HTTP/3, or 0 if the protocol is not HTTP. */
     int httpMajorVersion();
 
-    /** Whether a PROXY protocol header came with it. */
+    /** Returns whether the connection started with a PROXY protocol header. */
     boolean hasProxyHeader();
 
-    /**
-     * A field of the PROXY protocol header of version 2; null when it had none of that type.
-     *
-     * @param type 0..255, such as {@link io.aplomb.balancer.expr.fetch.ProxyFields#AUTHORITY}
-     */
+    /** Returns a TLV of the PROXY protocol version 2 header, or null if there is none of this type. @param type 0..255, such as {@link io.aplomb.balancer.expr.fetch.ProxyFields#AUTHORITY} */
     @Nullable String proxyField(int type);
 
-    /** HAProxy's numeric connection error (manual fc_err), 0 when none. */
+    /** Returns HAProxy's connection error code (see {@code fc_err} in the manual), or 0 if there is no error. */
     int errorCode();
 
-    /** The text of that error, null when none. */
+    /** Returns the description of the error, or null if there is no error. */
     @Nullable String errorText();
 
-    /** Kernel facts, null when not TCP or the kernel gives none. */
+    /** Returns the kernel's TCP statistics, or null if they are unavailable or the connection is not TCP. */
     @Nullable TcpFacts tcp();
 
-    /**
-     * Its own addresses, which a PROXY header and rules after those of the connection leave alone.
-     */
+    /** Returns a view with the connection-level addresses, which neither a PROXY header nor rules after the connection stage change. */
     default ConnectionFacts transport() {
         return this;
     }

@@ -2,7 +2,7 @@ package io.aplomb.balancer.expr.facts;
 
 import java.util.Arrays;
 
-/** A copy of what has come of a message. The array must not change afterwards. */
+/** Copy of the part of a message received so far. The caller must not modify the array afterwards. */
 public final class CopiedPayload implements Payload {
     private final byte[] octets;
     private final boolean complete;

@@ -2,18 +2,18 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** The listening socket which accepted the client. */
+/** Properties of the listening socket that accepted the client. */
 public interface ListenerFacts {
 
-    /** Its numeric id (bind option id). */
+    /** Returns the numeric ID (bind option {@code id}). */
     int id();
 
-    /** Its name (bind option name), null when it has none. */
+    /** Returns the name (bind option {@code name}), or null if there is none. */
     @Nullable String name();
 
-    /** Whether it speaks TLS. */
+    /** Returns whether the listener uses TLS. */
     boolean overTls();
 
-    /** Established connections on it. */
+    /** Returns the number of established connections. */
     long connections();
 }

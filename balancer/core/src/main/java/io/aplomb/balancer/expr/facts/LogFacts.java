@@ -2,115 +2,112 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a log line tells of one stream: manual chapter 8. Times are milliseconds, -1 when the event
- * did not happen (section 8.4).
- */
+/** Data about one stream for its log line (manual chapter 8). Durations are in milliseconds, and -1 if the event did not occur (section 8.4). */
 public interface LogFacts {
 
-    /** When the connection was accepted, in microseconds since 1970. */
+    /** Returns the time at which the connection was accepted, in microseconds since the epoch. */
     long acceptDateUs();
 
-    /** When the first octet of the request came, in microseconds since 1970. */
+    /** Returns the time at which the first request byte arrived, in microseconds since the epoch. */
     long requestDateUs();
 
-    /** Th: handshakes. */
+    /** Returns Th, the time spent in handshakes. */
     long handshakeMs();
 
-    /** Ti: idle time before the request. */
+    /** Returns Ti, the idle time before the request. */
     long idleMs();
 
-    /** TR: time to get the whole request head. */
+    /** Returns TR, the time to receive the complete request head. */
     long requestMs();
 
-    /** Tw: waiting in queues. */
+    /** Returns Tw, the time spent in queues. */
     long queueMs();
 
-    /** Tc: connecting to the server. */
+    /** Returns Tc, the time to connect to the server. */
     long connectMs();
 
-    /** Tr: server's answer, until its head is complete. */
+    /** Returns Tr, the time until the server's response head is complete. */
     long responseMs();
 
-    /** Td: data transfer. */
+    /** Returns Td, the data transfer time. */
     long dataMs();
 
-    /** Ta: the request's whole life. */
+    /** Returns Ta, the total active time of the request. */
     long activeMs();
 
-    /** Tt: from accept to the end. */
+    /** Returns Tt, the time from accept to the end of the stream. */
     long totalMs();
 
-    /** Tu: as the user sees it, without idle time. */
+    /** Returns Tu, the total time as seen by the user, without idle time. */
     long userMs();
 
-    /** Whether the line is written before the end ({@code option logasap}). */
+    /** Returns whether the line is written before the end ({@code option logasap}). */
     boolean early();
 
-    /** Status sent to the client, -1 when none. */
+    /** Returns the status sent to the client, or -1 if none. */
     int status();
 
-    /** Status the server sent, -1 when none. */
+    /** Returns the status the server sent, or -1 if none. */
     int serverStatus();
 
-    /** Tq = Th + Ti + TR, -1 when the request did not come in whole. */
+    /** Returns Tq = Th + Ti + TR, or -1 if the request was incomplete. */
     default long queryMs() {
         return requestMs() < 0
                 ? -1
                 : Math.max(0, handshakeMs()) + Math.max(0, idleMs()) + requestMs();
     }
 
-    /** Octets sent to the client. */
+    /** Returns the number of bytes sent to the client. */
     long bytesToClient();
 
-    /** Those of them that followed the final head, with the framing of chunks. */
+    /** Returns the number of bytes sent after the final response head, including chunk framing. */
     long bodyBytesToClient();
 
-    /** Octets received from the client. */
+    /** Returns the number of bytes received from the client. */
     long bytesFromClient();
 
-    /** The four characters of the termination state with cookies: {@code ----} (section 8.5). */
+    /** Returns the four-character termination state, including the cookie flags, such as {@code ----} (section 8.5). */
     String terminationState();
 
-    /** Connection retries. */
+    /** Returns the number of connection retries. */
     int retries();
 
-    /** Whether the stream was sent to another server than the first chosen. */
+    /** Returns whether the stream was redispatched to another server. */
     boolean redispatched();
 
-    /** actconn: connections of the process. */
+    /** Returns actconn, the process's connection count. */
     long processConnections();
 
-    /** feconn: connections of the frontend. */
+    /** Returns feconn, the frontend's connection count. */
     long frontendConnections();
 
-    /** beconn: streams of the backend. */
+    /** Returns beconn, the backend's stream count. */
     long backendConnections();
 
-    /** srv_conn: connections of the server. */
+    /** Returns srv_conn, the server's connection count. */
     long serverConnections();
 
-    /** Position in the server's queue. */
+    /** Returns the position in the server's queue. */
     long serverQueue();
 
-    /** Position in the backend's queue. */
+    /** Returns the position in the backend's queue. */
     long backendQueue();
 
-    /** Number of this request since the start. */
+    /** Returns the sequence number of this request since the process started. */
     long requestCounter();
 
-    /** Lines the frontend has logged. */
+    /** Returns the number of lines that the frontend has logged. */
     long frontendLogCounter();
 
-    /** The name of the backend, null when none was chosen (then the frontend's own is printed). */
+    /** Returns the backend's name, or null if none was selected. The log then shows the frontend's name. */
     @Nullable String backendName();
 
-    /** The name of the server, or a word like {@code <NOSRV>}, {@code <STATS>}. */
+    /** Returns the server's name, or a placeholder such as {@code <NOSRV>} or {@code <STATS>}. */
     String serverName();
 
-    /** Captured request cookie, null when none. */
+    /** Returns the captured request cookie, or null if none. */
     @Nullable String requestCookie();
 
-    /** Captured response cookie, null when none. */
+    /** Returns the captured response cookie, or null if none. */
     @Nullable String responseCookie();
 }

@@ -1,20 +1,20 @@
 package io.aplomb.balancer.expr.facts;
 
-/** Octets received and kept so far, in order. */
+/** Bytes received and buffered so far. */
 public interface Payload {
 
-    /** How many octets are there. */
+    /** Returns the number of bytes. */
     int length();
 
-    /** One octet, 0 to 255. */
+    /** Returns one byte as a value from 0 to 255. */
     int octet(int index);
 
-    /** A copy of a part; the part must lie inside. */
+    /** Returns a copy of a range, which must be within the payload. */
     byte[] slice(int offset, int length);
 
-    /** Whether no more can come: the peer has finished, or the buffer is full. */
+    /** Returns whether no more data can arrive, because the peer has finished or the buffer is full. */
     boolean complete();
 
-    /** Octets in all where the peer announced it (Content-Length), -1 when unknown. */
+    /** Returns the total length declared by the peer (Content-Length), or -1 if unknown. */
     long announcedLength();
 }

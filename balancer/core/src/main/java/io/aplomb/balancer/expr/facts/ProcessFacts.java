@@ -2,33 +2,33 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** The program itself. */
+/** Properties of the running process. */
 public interface ProcessFacts {
 
-    /** The machine's name, as in log lines. */
+    /** Returns the host name used in log lines. */
     String hostName();
 
-    /** The node name of the {@code node} directive, else the machine's name. */
+    /** Returns the name set by the {@code node} directive, or else the host name. */
     String nodeName();
 
-    /** The process id. */
+    /** Returns the process id. */
     long pid();
 
-    /** Number of processes: 1. */
+    /** Returns the number of processes, which is always 1. */
     int processCount();
 
-    /** Number of this process, from 1. */
+    /** Returns the one-based number of this process. */
     int processNumber();
 
-    /** Number of event loops. */
+    /** Returns the number of event loops. */
     int threadCount();
 
-    /** The event loop which evaluates, from 0. */
+    /** Returns the zero-based index of the calling event loop. */
     int threadIndex();
 
-    /** Whether the program drains before its end. */
+    /** Returns whether the process is draining connections before it exits. */
     boolean stopping();
 
-    /** An environment variable, or null. */
+    /** Returns an environment variable, or null. */
     @Nullable String environment(String name);
 }

@@ -2,62 +2,62 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** A frontend, a backend, or one side of a listen section. */
+/** Properties of a frontend, a backend, or one side of a listen section. */
 public interface ProxyFacts {
 
     String name();
 
-    /** Numeric id. */
+    /** Returns the numeric id. */
     int id();
 
-    /** Whether it runs in HTTP mode. */
+    /** Returns whether the proxy is in HTTP mode. */
     boolean isHttp();
 
-    /** Usable servers, backups only when they are in use; 0 for a frontend. */
+    /** Returns the number of usable servers, counting backup servers only while they are in use. Returns 0 for a frontend. */
     int usableServers();
 
-    /** Current connections (frontend) or streams (backend). */
+    /** Returns the current number of connections (frontend) or streams (backend). */
     long connections();
 
-    /** Free connection slots over all servers, -1 when a server has no limit. */
+    /** Returns the total free connection slots of all servers, or -1 if a server has no limit. */
     long connectionSlots();
 
-    /** Free connections over all servers, -1 when a server has no limit; queued ones count. */
+    /** Returns the total free connections of all servers, taking queued ones into account, or -1 if a server has no limit. */
     long freeConnections();
 
-    /** New sessions in the last second. */
+    /** Returns the number of new sessions in the last second. */
     long sessionRate();
 
-    /** New requests in the last second. */
+    /** Returns the number of new requests in the last second. */
     long requestRate();
 
-    /** Streams waiting in the proxy's own queue. */
+    /** Returns the number of streams in the proxy's own queue. */
     long queued();
 
-    /** Streams waiting in the proxy's queue and in those of its servers. */
+    /** Returns the number of streams in the queues of the proxy and its servers. */
     long totalQueued();
 
-    /** Sum of the weights in force of the usable servers. */
+    /** Returns the sum of the effective weights of the usable servers. */
     long usableWeight();
 
-    /** The client inactivity timeout in milliseconds, 0 when none. */
+    /** Returns the client inactivity timeout in milliseconds, or 0 if none. */
     long clientTimeoutMs();
 
-    /** The server inactivity timeout in milliseconds, 0 when none. */
+    /** Returns the server inactivity timeout in milliseconds, or 0 if none. */
     long serverTimeoutMs();
 
-    /** The tunnel timeout in milliseconds, 0 when none. */
+    /** Returns the tunnel timeout in milliseconds, or 0 if none. */
     long tunnelTimeoutMs();
 
-    /** The name of the {@code default_backend}, null when none. */
+    /** Returns the name of the {@code default_backend}, or null if none. */
     @Nullable String defaultBackendName();
 
-    /** Where its FastCGI application has its scripts, null where it has no application. */
+    /** Returns the document root of the proxy's FastCGI application, or null if there is no application. */
     default @Nullable String documentRoot() {
         return null;
     }
 
-    /** The script of its FastCGI application for a path that ends with a slash, null when none. */
+    /** Returns the FastCGI index script for paths that end with a slash, or null if there is none. */
     default @Nullable String indexScript() {
         return null;
     }

@@ -3,17 +3,17 @@ package io.aplomb.balancer.expr.facts;
 import io.aplomb.base.SourcePosition;
 import org.jspecify.annotations.Nullable;
 
-/** What rules have decided for a stream. */
+/** State that rules have set on a stream. */
 public interface RuleFacts {
-    /** Override of {@code timeout server} in milliseconds, -1 for none. */
+    /** Returns the override of {@code timeout server} in milliseconds, -1 for none. */
     long serverTimeoutMs();
 
-    /** Override of {@code timeout tunnel} in milliseconds, -1 for none. */
+    /** Returns the override of {@code timeout tunnel} in milliseconds, -1 for none. */
     long tunnelTimeoutMs();
 
-    /** The rule that last ended its set, null when none has. */
+    /** Returns the position of the last rule that ended its rule set, or null if none has. */
     @Nullable SourcePosition lastRule();
 
-    /** The name of the cache that answers the request, null when none does. */
+    /** Returns the name of the cache that serves the request, or null if none does. */
     @Nullable String answeringCache();
 }

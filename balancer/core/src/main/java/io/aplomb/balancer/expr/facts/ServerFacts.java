@@ -3,39 +3,39 @@ package io.aplomb.balancer.expr.facts;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A server of a backend. */
+/** Properties of a backend server. */
 public interface ServerFacts {
 
     String name();
 
-    /** Numeric id. */
+    /** Returns the numeric id. */
     int id();
 
-    /** Whether it is up, or not checked at all. */
+    /** Returns whether the server is up or has no health check. */
     boolean isUp();
 
-    /** Current connections. */
+    /** Returns the current number of connections. */
     long connections();
 
-    /** Free connections, -1 when it has no limit. */
+    /** Returns the number of free connections, or -1 if there is no limit. */
     long freeConnections();
 
-    /** Streams waiting for it. */
+    /** Returns the number of streams in the server's queue. */
     long queued();
 
-    /** New sessions in the last second. */
+    /** Returns the number of new sessions in the last second. */
     long sessionRate();
 
-    /** Weight the operator gave (0 to 256). */
+    /** Returns the weight set by the operator (0 to 256). */
     int userWeight();
 
-    /** Weight in force (slow start applied). */
+    /** Returns the effective weight, with slow start applied. */
     int shownWeight();
 
-    /** Weight of the configuration. */
+    /** Returns the weight in the configuration file. */
     int initialWeight();
 
-    /** Its address, null when not an internet one. */
+    /** Returns the IP address, or null if the server has another kind of address. */
     @Nullable IpAddress address();
 
     int port();

@@ -2,12 +2,12 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/** The stick tables a stream can reach. */
+/** Stick tables accessible to a stream. */
 public interface StickTables {
 
-    /** The table of this name (that of a proxy or of a peers section), or null. */
+    /** Returns the table with this name, declared in a proxy or a peers section, or null. */
     @Nullable TableView table(String name);
 
-    /** What slot {@code sc<index>} tracks, or null. */
+    /** Returns the counter tracked in slot {@code sc<index>}, or null. */
     @Nullable TrackedCounter tracked(int index);
 }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a stick table may store beside a key: manual keyword {@code stick-table ... store}. */
+/** Data type that a stick table can store with a key (manual keyword {@code stick-table ... store}). */
 public enum TableDataType {
     SERVER_ID,
     SERVER_KEY,
@@ -41,22 +41,22 @@ public enum TableDataType {
                             Collectors.toUnmodifiableMap(
                                     TableDataType::keyword, Function.identity()));
 
-    /** The word of the configuration: {@code conn_cur}. */
+    /** Returns the configuration keyword, such as {@code conn_cur}. */
     public String keyword() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether it counts events over a period. */
+    /** Returns whether the type counts events over a period. */
     public boolean isRate() {
         return name().endsWith("_RATE");
     }
 
-    /** Whether it is an array, declared with its size: gpt, gpc, gpc_rate. */
+    /** Returns whether the type is an array declared with a size: gpt, gpc or gpc_rate. */
     public boolean isArray() {
         return this == GPT || this == GPC || this == GPC_RATE;
     }
 
-    /** The type of this word of the configuration, or null. */
+    /** Returns the type for a configuration keyword, or null. */
     public static @Nullable TableDataType of(String keyword) {
         return BY_KEYWORD.get(keyword);
     }

@@ -5,33 +5,24 @@ import org.jspecify.annotations.Nullable;
 /** One entry of a stick table. */
 public interface TableEntry {
 
-    /**
-     * The value stored. For a rate it is the events counted over the last period.
-     *
-     * @param index place in an array type, 0 for the others
-     * @return null when the table does not store this, or the array is shorter
-     */
+    /** Returns the stored value. For a rate, this is the number of events in the last period. @param index the index for an array type, otherwise 0 @return null if the table does not store the type or the index is out of range */
     @Nullable Long value(TableDataType type, int index);
 
-    /** The period of a rate in milliseconds, 0 when not a rate or not stored. */
+    /** Returns the period of a rate in milliseconds, or 0 if the type is not a stored rate. */
     long periodMs(TableDataType type);
 
-    /**
-     * Adds to a counter (and to the rate beside it) and tells its new value.
-     *
-     * @return null when the table stores neither
-     */
+    /** Increments a counter and its associated rate. @return the new value, or null if the table stores neither */
     @Nullable Long increment(TableDataType type, int index);
 
-    /** Sets a counter to 0 and tells its old value; null when the table does not store it. */
+    /** Resets a counter and returns its previous value, or null if the table does not store it. */
     @Nullable Long clear(TableDataType type, int index);
 
-    /** Milliseconds until it expires. */
+    /** Returns the milliseconds until the entry expires. */
     long expiresInMs();
 
-    /** Milliseconds since it was last touched. */
+    /** Returns the milliseconds since the entry was last touched. */
     long idleMs();
 
-    /** Streams which track it now. */
+    /** Returns the number of streams that currently track the entry. */
     long trackers();
 }

@@ -4,23 +4,23 @@ import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** A stick table, seen by one key at a time. */
+/** Access to a stick table by key. */
 public interface TableView {
 
     String name();
 
-    /** What its keys are: IPV4, IPV6, SINT, STR or BIN. */
+    /** Returns the key type: IPV4, IPV6, SINT, STR or BIN. */
     SampleType keyType();
 
-    /** The entry of this key, or null; the key is cast to the table's type first. */
+    /** Returns the entry for the key, or null. The key is first cast to the table's key type. */
     @Nullable TableEntry lookup(Value key);
 
-    /** The entry of this key, made if there is none; null when the table is full of used ones. */
+    /** Returns the entry for the key, creating it if necessary. Returns null if the table is full of entries in use. */
     @Nullable TableEntry obtain(Value key);
 
-    /** Entries in use. */
+    /** Returns the number of entries in use. */
     long used();
 
-    /** Entries that still fit. */
+    /** Returns the number of free entries. */
     long available();
 }

@@ -1,13 +1,13 @@
 package io.aplomb.balancer.expr.facts;
 
-/** What a stream has cost its event loop while that was profiled (manual 7.3.2). */
+/** Event loop time used by a stream while profiling was enabled (manual section 7.3.2). */
 public interface TaskFacts {
-    /** Events of its connections, the one at hand included. */
+    /** Returns the number of events handled for the stream's connections, including the current one. */
     long calls();
 
-    /** Spent on these, the one at hand excluded. */
+    /** Returns the time spent on those events, excluding the current one. */
     long cpuNs();
 
-    /** That these waited behind others. */
+    /** Returns the time that those events waited behind others. */
     long latencyNs();
 }

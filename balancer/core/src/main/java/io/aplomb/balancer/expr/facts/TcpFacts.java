@@ -1,29 +1,29 @@
 package io.aplomb.balancer.expr.facts;
 
-/** What the kernel tells of a TCP connection (TCP_INFO). Times in microseconds. */
+/** Kernel statistics of a TCP connection (TCP_INFO). Times are in microseconds. */
 public interface TcpFacts {
 
-    /** Smoothed round trip time. */
+    /** Returns the smoothed round trip time. */
     long rttUs();
 
-    /** Mean deviation of the round trip time. */
+    /** Returns the mean deviation of the round trip time. */
     long rttVarianceUs();
 
-    /** Segments sent and not yet acknowledged. */
+    /** Returns the number of segments sent but not yet acknowledged. */
     long unacknowledged();
 
-    /** Segments acknowledged selectively. */
+    /** Returns the number of selectively acknowledged segments. */
     long selectivelyAcknowledged();
 
-    /** Segments thought lost. */
+    /** Returns the number of segments presumed lost. */
     long lost();
 
-    /** Segments in retransmission. */
+    /** Returns the number of segments being retransmitted. */
     long retransmissions();
 
-    /** Forward acknowledged segments. */
+    /** Returns the number of forward-acknowledged segments. */
     long forwardAcknowledged();
 
-    /** Reordering metric. */
+    /** Returns the reordering metric. */
     long reordering();
 }

@@ -4,99 +4,99 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of one connection. */
+/** TLS properties of one connection. */
 public interface TlsFacts {
 
-    /** Server name the client sent, null when none. */
+    /** Returns the server name (SNI) that the client sent, or null. */
     @Nullable String serverName();
 
-    /** Protocol in OpenSSL's words: TLSv1.2, TLSv1.3. */
+    /** Returns OpenSSL's name for the protocol, such as TLSv1.3. */
     String protocol();
 
-    /** Cipher suite in OpenSSL's words: TLS_AES_256_GCM_SHA384, ECDHE-RSA-AES128-GCM-SHA256. */
+    /** Returns OpenSSL's name for the cipher suite, such as ECDHE-RSA-AES128-GCM-SHA256. */
     String cipher();
 
-    /** Bits of the cipher's algorithm key, -1 when unknown. */
+    /** Returns the key size of the cipher algorithm in bits, or -1 if unknown. */
     int algorithmKeyBits();
 
-    /** Bits of the key in use, -1 when unknown. */
+    /** Returns the size of the key in use in bits, or -1 if unknown. */
     int usedKeyBits();
 
-    /** ALPN chosen, null when none. */
+    /** Returns the protocol negotiated by ALPN, or null. */
     @Nullable String alpn();
 
-    /** The protocol agreed on by NPN, which ended with TLS 1.2; null for none. */
+    /** Returns the protocol negotiated by NPN, or null. NPN does not exist after TLS 1.2. */
     default @Nullable String npn() {
         return null;
     }
 
-    /** Session id, null when none. */
+    /** Returns the session id, or null if none. */
     byte @Nullable [] sessionId();
 
-    /** Whether the session was resumed. */
+    /** Returns whether the session was resumed. */
     boolean resumed();
 
-    /** Whether the request travels in early data. */
+    /** Returns whether the request arrived as early data. */
     boolean earlyData();
 
-    /** Whether the handshake is over. */
+    /** Returns whether the handshake is complete. */
     boolean handshakeDone();
 
-    /** OpenSSL's error of the last failed operation, 0 when none. */
+    /** Returns the OpenSSL error code of the last failed operation, or 0. */
     long error();
 
-    /** That error in OpenSSL's words, null when none. */
+    /** Returns OpenSSL's message for that error, or null. */
     @Nullable String errorText();
 
-    /** The group of the key exchange, null when unknown. */
+    /** Returns the key exchange group, or null if unknown. */
     @Nullable String curve();
 
-    /** What was kept of the client's hello, null when nothing. */
+    /** Returns the captured parts of the ClientHello, or null if nothing was captured. */
     @Nullable ClientOffer offer();
 
-    /** A secret of TLS 1.3 in hexadecimal, by its label in a key log file; null when not kept. */
+    /** Returns the TLS 1.3 secret with this key log label, in hexadecimal, or null if it was not retained. */
     @Nullable String secret(String label);
 
-    /** The certificates that the peer sent, its own first. */
+    /** Returns the certificates that the peer sent, leaf first. */
     List<X509Certificate> peerChain();
 
-    /** Where verification of the client's chain ended, null when there was none. */
+    /** Returns the certificate at which verification of the client's chain ended, or null if there was no verification. */
     @Nullable X509Certificate rootCertificate();
 
-    /** Our certificate on this connection. */
+    /** Returns the local certificate of this connection. */
     @Nullable X509Certificate localCertificate();
 
-    /** The peer's certificate; null when it presented none. */
+    /** Returns the peer's certificate, or null if it presented none. */
     @Nullable X509Certificate peerCertificate();
 
-    /** Whether the peer presented a certificate in this very connection (not in a resumed one). */
+    /** Returns whether the peer presented a certificate in this connection's handshake, rather than in the session that it resumed. */
     boolean peerCertificateInHandshake();
 
-    /** OpenSSL's verify result of the peer's certificate: 0 is good. */
+    /** Returns OpenSSL's verification result for the peer's certificate, where 0 is success. */
     int verifyResult();
 
-    /** First verify error of the leaf, 0 when none. */
+    /** Returns the first verification error of the leaf certificate, or 0. */
     int leafError();
 
-    /** First verify error above the leaf, 0 when none. */
+    /** Returns the first verification error above the leaf, or 0. */
     int caError();
 
-    /** Depth of that error, 0 when none. */
+    /** Returns the depth of that error, or 0. */
     int caErrorDepth();
 
-    /** Client random of the handshake, null when not kept. */
+    /** Returns the client random, or null if it was not retained. */
     byte @Nullable [] clientRandom();
 
-    /** Server random of the handshake, null when not kept. */
+    /** Returns the server random, or null if it was not retained. */
     byte @Nullable [] serverRandom();
 
-    /** Master secret, null when not kept. */
+    /** Returns the master secret, or null if it was not retained. */
     byte @Nullable [] masterSecret();
 
-    /** TLS unique channel binding (RFC 5929), null when unknown. */
+    /** Returns the tls-unique channel binding (RFC 5929), or null if unknown. */
     byte @Nullable [] channelBinding();
 
-    /** Whether the handshake chose HTTP/2, by ALPN or NPN. */
+    /** Returns whether ALPN or NPN negotiated HTTP/2. */
     default boolean agreedOnHttp2() {
         return "h2".equals(alpn()) || "h2".equals(npn());
     }

@@ -2,15 +2,15 @@ package io.aplomb.balancer.expr.facts;
 
 import io.aplomb.balancer.expr.value.Value;
 
-/** What a stream tracks in one of its slots (sc0, sc1, ...). */
+/** Stick table entry that a stream tracks in one of its slots (sc0, sc1, ...). */
 public interface TrackedCounter {
 
-    /** The key tracked. */
+    /** Returns the tracked key. */
     Value key();
 
-    /** The table it is tracked in. */
+    /** Returns the table that contains the entry. */
     TableView table();
 
-    /** The entry. */
+    /** Returns the tracked entry. */
     TableEntry entry();
 }

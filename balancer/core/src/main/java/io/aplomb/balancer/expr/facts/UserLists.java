@@ -3,12 +3,9 @@ package io.aplomb.balancer.expr.facts;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The userlists of the configuration: manual section 3.4. */
+/** The configuration's userlists (manual section 3.4). */
 public interface UserLists {
 
-    /**
-     * The groups of a user whose password is right (empty when in none); null when the list, the
-     * user or the password is not right.
-     */
+    /** Authenticates a user and returns the user's groups, which may be empty. Returns null if the list or user is unknown or the password is wrong. */
     @Nullable Set<String> authenticate(String userList, String user, String password);
 }

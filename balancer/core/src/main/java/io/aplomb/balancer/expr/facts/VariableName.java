@@ -2,14 +2,10 @@ package io.aplomb.balancer.expr.facts;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A variable: {@code txn.name}.
- *
- * @param name letters, digits, dots, underscores, without the scope
- */
+/** Scoped name of a variable, such as {@code txn.name}. @param name the part after the scope: letters, digits, dots and underscores */
 public record VariableName(VariableScope scope, String name) {
 
-    /** Reads {@code scope.name}; null when the scope or the name is not right. */
+    /** Parses {@code scope.name}. Returns null if the scope or name is invalid. */
     public static @Nullable VariableName parse(String text) {
         int dot = text.indexOf('.');
         VariableScope scope = dot < 0 ? null : VariableScope.of(text.substring(0, dot));

@@ -3,7 +3,7 @@ package io.aplomb.balancer.expr.facts;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Where a variable lives: manual keyword {@code http-request set-var}. */
+/** Scope of a variable (manual keyword {@code http-request set-var}). */
 public enum VariableScope {
     /** The whole process. */
     PROC,
@@ -18,12 +18,12 @@ public enum VariableScope {
     /** A health check. */
     CHECK;
 
-    /** The word of the configuration. */
+    /** Returns the configuration keyword. */
     public String keyword() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The scope of this word, or null. */
+    /** Returns the scope for a keyword, or null. */
     public static @Nullable VariableScope of(String keyword) {
         for (VariableScope scope : values()) {
             if (scope.keyword().equals(keyword)) {

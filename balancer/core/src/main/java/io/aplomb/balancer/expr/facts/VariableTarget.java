@@ -4,15 +4,13 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A variable to be set, and the conditions that must all hold for that (manual 7.3.1 "set-var").
- */
+/** Variable to assign, with the conditions that must all hold for the assignment (manual section 7.3.1, "set-var"). */
 public record VariableTarget(VariableName name, List<When> conditions) {
     public VariableTarget {
         conditions = List.copyOf(conditions);
     }
 
-    /** Sets the variable if the conditions hold, and says whether they do. */
+    /** Sets the variable if the conditions hold, and returns whether they did. */
     public boolean assign(Variables variables, Value value) {
         for (When when : conditions) {
             if (!when.holds(name, variables.get(name), value)) {
@@ -23,7 +21,7 @@ public record VariableTarget(VariableName name, List<When> conditions) {
         return true;
     }
 
-    /** A condition on the present value and the new one. */
+    /** Condition on the current value and the new one. */
     public enum When {
         IFEXISTS,
         IFNOTEXISTS,
@@ -34,7 +32,7 @@ public record VariableTarget(VariableName name, List<When> conditions) {
         IFGT,
         IFLT;
 
-        /** The condition of that name, or null. */
+        /** Returns the condition with this name, or null. */
         public static @Nullable When of(String word) {
             for (When when : values()) {
                 if (when.name().equalsIgnoreCase(word)) {

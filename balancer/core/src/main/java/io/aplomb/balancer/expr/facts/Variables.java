@@ -3,15 +3,15 @@ package io.aplomb.balancer.expr.facts;
 import io.aplomb.balancer.expr.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/** The variables a stream can reach. Called on the stream's event loop. */
+/** Variables accessible to a stream. Confined to the stream's event loop. */
 public interface Variables {
 
-    /** The value, or null when it is not set or its scope is over. */
+    /** Returns the value, or null if the variable is not set or its scope has ended. */
     @Nullable Value get(VariableName name);
 
-    /** Sets it; ignored when its scope is not open. */
+    /** Sets the variable. Does nothing if its scope is not active. */
     void set(VariableName name, Value value);
 
-    /** Forgets it. */
+    /** Removes the variable. */
     void unset(VariableName name);
 }

@@ -1,8 +1,4 @@
-/**
- * What an expression may read about the world, in small interfaces. The data path implements them
- * per stream, tests by fakes. A fact that is absent is null (or -1 where said): the fetch that asks
- * for it fails, nothing is made up.
- */
+/** Small interfaces through which expressions read the state of connections, proxies and the process. The data path implements them per stream, and tests use fakes. An absent value is null (or -1 where documented), and the fetch that needs it fails rather than returning a default. */
 @NullMarked
 package io.aplomb.balancer.expr.facts;
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Who the client says it is: manual section 7.3.6, RFC 7617 and RFC 6750. */
+/** Fetches for HTTP authentication (manual section 7.3.6, RFC 7617 and RFC 6750). */
 final class AuthFetches {
 
     private AuthFetches() {}
@@ -82,7 +82,7 @@ final class AuthFetches {
         }
     }
 
-    /** Gives the user; an ACL compares with each of the user's groups. */
+    /** The {@code http_auth_group} fetch. Its sample is the user name, but an ACL matches against each of the user's groups. */
     private record GroupsOf(String userList) implements CompiledFetch {
 
         @Override
@@ -125,7 +125,7 @@ final class AuthFetches {
                 : isScheme(value, "bearer") ? Value.of("Bearer") : null;
     }
 
-    /** The token of the Bearer scheme; empty in another header than Authorization that has none. */
+    /** Returns the Bearer token. A header other than Authorization without such a token yields an empty string. */
     private static @Nullable Value bearer(
             SampleContext context, FieldName field, boolean standard) {
         String value = authorization(context, field);

@@ -8,7 +8,7 @@ import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.function.Function;
 
-/** Bodies as far as they were waited for: manual section 7.3.6. */
+/** Fetches for the buffered part of a message body (manual section 7.3.6). */
 final class BodyFetches {
 
     private BodyFetches() {}

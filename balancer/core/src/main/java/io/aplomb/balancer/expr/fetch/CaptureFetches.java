@@ -10,7 +10,7 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.http.HttpHead;
 import org.jspecify.annotations.Nullable;
 
-/** What was captured of a request and its response: manual section 7.3.6. */
+/** Fetches for the captured parts of a request and its response (manual section 7.3.6). */
 final class CaptureFetches {
 
     private static final Parameter INDEX =
@@ -58,7 +58,7 @@ final class CaptureFetches {
         return head == null ? null : Value.of("HTTP/1." + head.minorVersion());
     }
 
-    /** The captured request line, taken apart; all null without one. */
+    /** Parts of the captured request line. All are null if none was captured. */
     private record RequestLine(
             @Nullable String method, @Nullable String pathAndQuery, @Nullable String version) {
 

@@ -31,17 +31,14 @@ import java.util.function.Function;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Certificates: the client's ({@code ssl_c_*}), ours ({@code ssl_f_*}) and the server's ({@code
- * ssl_s_*}); manual section 7.3.4.
- */
+/** Fetches for the client's ({@code ssl_c_*}), frontend's ({@code ssl_f_*}) and server's ({@code ssl_s_*}) certificates (manual section 7.3.4). */
 final class CertificateFetches {
 
-    /** Two digits of the year, also from 2050 on: HAProxy leaves the century out. */
+    /** Uses a two-digit year even from 2050 on, because HAProxy omits the century. */
     private static final DateTimeFormatter UTC_TIME =
             DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'", Locale.ROOT);
 
-    /** Two digits of a later year would be read as one of this century. */
+    /** A later year, cut to two digits, would be mistaken for one in this century. */
     private static final int LAST_YEAR = 2099;
 
     private CertificateFetches() {}
@@ -190,13 +187,13 @@ final class CertificateFetches {
         return Value.of(signOctet ? Arrays.copyOfRange(octets, 1, octets.length) : octets);
     }
 
-    @SuppressWarnings("JavaUtilDate") // what X509Certificate gives
+    @SuppressWarnings("JavaUtilDate") // X509Certificate returns Date
     private static @Nullable Value time(Date date) {
         ZonedDateTime utc = Instant.ofEpochMilli(date.getTime()).atZone(ZoneOffset.UTC);
         return utc.getYear() > LAST_YEAR ? null : Value.of(UTC_TIME.format(utc));
     }
 
-    /** OpenSSL's short names. */
+    /** Returns OpenSSL's short name for the key algorithm. */
     private static Value keyAlgorithm(X509Certificate certificate) {
         String name = certificate.getPublicKey().getAlgorithm();
         return Value.of(

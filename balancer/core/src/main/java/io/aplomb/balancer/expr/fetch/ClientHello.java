@@ -7,16 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The first TLS record of a client, read without ending TLS (RFC 8446 sections 4.1.2 and 5.1).
- *
- * @param outcome whether there is one
- * @param version major and minor of the handshake: 0x0303 for TLS 1.2 and 1.3
- * @param serverName the host of the server_name extension (RFC 6066 section 3), or null
- * @param alpn the protocols of the ALPN extension (RFC 7301)
- * @param hasCurves whether the supported_groups extension is there
- * @param ticket 0 without a session_ticket extension, 1 with an empty one, 2 with a ticket
- */
+/** ClientHello parsed from a client's first TLS record without terminating TLS (RFC 8446 sections 4.1.2 and 5.1). @param outcome whether the data is a complete ClientHello @param version the handshake's major and minor version: 0x0303 for TLS 1.2 and 1.3 @param serverName the host in the server_name extension (RFC 6066 section 3), or null @param alpn the protocols in the ALPN extension (RFC 7301) @param hasCurves whether the supported_groups extension is present @param ticket 0 without a session_ticket extension, 1 with an empty one, 2 with a ticket */
 record ClientHello(
         Outcome outcome,
         int version,
@@ -26,11 +17,11 @@ record ClientHello(
         int ticket) {
 
     enum Outcome {
-        /** It is one, all of it is there. */
+        /** The data is a complete ClientHello. */
         COMPLETE,
-        /** It may become one: more octets are needed. */
+        /** More bytes are needed to decide. */
         PARTIAL,
-        /** It is something else. */
+        /** The data is not a ClientHello. */
         OTHER
     }
 
@@ -50,7 +41,7 @@ record ClientHello(
         return new ClientHello(outcome, 0, null, List.of(), false, 0);
     }
 
-    /** Reads what there is; nothing is thrown for any octets. */
+    /** Parses the available data. Never throws, whatever the input. */
     static ClientHello read(@Nullable Payload payload) {
         if (payload == null || payload.length() == 0) {
             return PARTIAL;
@@ -121,7 +112,7 @@ record ClientHello(
         return extension.failed ? List.of() : all;
     }
 
-    /** Reads forward; past the end it gives zeros and says it failed. */
+    /** Sequential reader that returns zeros and sets {@code failed} when it runs past the end. */
     private static final class Cursor {
         private final byte[] bytes;
         private int at;

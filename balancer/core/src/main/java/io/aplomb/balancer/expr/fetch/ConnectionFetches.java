@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses, ports and TCP: manual section 7.3.3. */
+/** Fetches for addresses, ports and TCP statistics (manual section 7.3.3). */
 final class ConnectionFetches {
 
     private ConnectionFetches() {}
@@ -226,7 +226,7 @@ final class ConnectionFetches {
         return connection.socketAddress() == null ? null : Value.of(connection.socketPort());
     }
 
-    /** HAProxy says 1 for whatever is not HTTP/2 or later. */
+    /** Returns the HTTP major version. HAProxy reports 1 for anything but HTTP/2 or later. */
     private static Value httpMajor(ConnectionFacts connection) {
         return Value.of(Math.max(1, connection.httpMajorVersion()));
     }

@@ -12,7 +12,7 @@ import io.aplomb.http.HttpHead;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Cookies of both messages: manual section 7.3.6. */
+/** Fetches for request and response cookies (manual section 7.3.6). */
 final class CookieFetches {
 
     private CookieFetches() {}
@@ -59,7 +59,7 @@ final class CookieFetches {
                         });
     }
 
-    /** A cookie's last value, the first of any without a name; each in turn for an ACL. */
+    /** Fetch of a cookie's last value, or of the first cookie if no name is given. An ACL tests every value. */
     private record CookieValue(Direction direction, String name, boolean number)
             implements CompiledFetch {
 

@@ -5,16 +5,12 @@ import io.aplomb.http.HttpHead;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Cookies as Cookie and Set-Cookie fields carry them: RFC 6265 sections 4.1 and 4.2. */
+/** Parser for the cookies in Cookie and Set-Cookie headers (RFC 6265 sections 4.1 and 4.2). */
 final class Cookies {
 
     private Cookies() {}
 
-    /**
-     * Walks the values of a cookie in order until one passes.
-     *
-     * @param name empty for any; case matters
-     */
+    /** Returns whether any value of the cookie passes the test, trying them in order. @param name the case-sensitive cookie name, or empty for any cookie */
     static boolean any(HttpHead head, boolean request, String name, Predicate<String> test) {
         FieldName field = request ? FieldName.COOKIE : FieldName.SET_COOKIE;
         for (int i = head.indexOf(field); i >= 0; i = head.indexOf(field, i + 1)) {
@@ -25,11 +21,11 @@ final class Cookies {
         return false;
     }
 
-    /** A request lists cookies; in a response attributes follow the one cookie of a line. */
+    /** Tests the cookies of one header line. In a request the line is a list of cookies; in a response, attributes follow the cookie. */
     private static boolean anyInLine(
             String line, boolean request, String name, Predicate<String> test) {
         if (line.length() <= name.length() + 1) {
-            return false; // as in HAProxy, a field of only "name=" has no cookie
+            return false; // as in HAProxy, a header of only "name=" contains no cookie
         }
         int start = 0;
         while (start < line.length()) {
@@ -44,7 +40,7 @@ final class Cookies {
         return false;
     }
 
-    /** Skips attributes. What follows the comma of a date has no {@code =}, so is no cookie. */
+    /** Skips the attributes. The text after a date's comma has no {@code =}, so it is not taken for a cookie. */
     private static int endOfCookie(String line, int from) {
         int at = from;
         while (at < line.length() && line.charAt(at) == ';') {
@@ -53,7 +49,7 @@ final class Cookies {
         return at;
     }
 
-    /** Where a pair ends. Quotes count in its value only, backslashes within quotes only. */
+    /** Returns the end of a pair. Quotes are special only in the value, and backslashes only within quotes. */
     private static int end(String line, int start) {
         boolean inValue = false;
         boolean quoted = false;

@@ -24,19 +24,16 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stick-table figures of what is tracked ({@code sc_*}, {@code sc0_*} to {@code sc2_*}) and of the
- * client's address ({@code src_*}): manual section 7.3.3.
- */
+/** Fetches for the stick table counters of tracked entries ({@code sc_*}, {@code sc0_*} to {@code sc2_*}) and of the client's address ({@code src_*}). See manual section 7.3.3. */
 final class CounterFetches {
 
     /** Highest index in gpc and gpt arrays. */
     private static final int MAX_ARRAY_INDEX = 99;
 
-    /** Slots with names of their own. */
+    /** Number of slots that have their own fetch names (sc0 to sc2). */
     private static final int NAMED_SLOTS = 3;
 
-    /** Figures that every form has: name without prefix, data type, what to do with it. */
+    /** Counters available under every prefix: the name without prefix, the data type and the operation. */
     private static final List<Figure> FIGURES =
             List.of(
                     new Figure("bytes_in_rate", TableDataType.BYTES_IN_RATE, Use.READ),
@@ -82,7 +79,7 @@ final class CounterFetches {
             return type.isArray();
         }
 
-        /** The figure of an entry, 0 without one; null when the table does not store it. */
+        /** Applies the operation to an entry. Returns 0 if there is no entry, and null if the table does not store the type. */
         @Nullable Value of(@Nullable TableEntry entry, int index) {
             if (entry == null) {
                 return Value.of(0L);
@@ -123,7 +120,7 @@ final class CounterFetches {
         ofTable(table, "table_avl", TableView::available);
     }
 
-    /** What is tracked, or what the client's address is in a table. */
+    /** Registers the fetches for the tracked key and for the client's address as a table key. */
     private static void keys(FetchTable table) {
         table.fetch("sc_key")
                 .takes(required("ctr", ArgumentType.INTEGER).within(0, Integer.MAX_VALUE))
@@ -177,7 +174,7 @@ final class CounterFetches {
                             return context -> slotFigure(context, number, other, figure, at);
                         });
         if (figure.indexed() && figure.use() == Use.CLEAR) {
-            // The one array fetch with a slot in its name.
+            // This is the only array fetch with a slot number in its name.
             table.fetch("sc1_" + figure.name())
                     .takes(index, name)
                     .gives(SINT)
@@ -277,7 +274,7 @@ final class CounterFetches {
         return context -> table(context, name);
     }
 
-    /** A slot and the other table, if any, to look its key up in. */
+    /** A tracking slot and an optional other table in which to look up its key. */
     private record Slot(int number, @Nullable String table) {
 
         @Nullable Value trackers(SampleContext context) {
@@ -315,7 +312,7 @@ final class CounterFetches {
         return figure.of(makes ? table.obtain(key) : table.lookup(key), index);
     }
 
-    /** The table of this name, else that of the section, the backend or the frontend at hand. */
+    /** Returns the named table or, without a name, the table of the current section, backend or frontend. */
     private static @Nullable TableView table(SampleContext context, @Nullable String name) {
         if (name != null) {
             return context.tables().table(name);

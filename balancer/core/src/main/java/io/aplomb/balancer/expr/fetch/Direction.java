@@ -6,11 +6,11 @@ import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.http.HttpHead;
 import org.jspecify.annotations.Nullable;
 
-/** Which of the two messages a fetch reads. */
+/** Selector for the message that a fetch reads. */
 enum Direction {
     REQUEST(Requirement.REQUEST_HEAD, Requirement.REQUEST_PAYLOAD, Requirement.REQUEST_BODY),
     RESPONSE(Requirement.RESPONSE_HEAD, Requirement.RESPONSE_PAYLOAD, Requirement.RESPONSE_BODY),
-    /** The response once there is one, else the request: the fetches without a prefix. */
+    /** The response if there is one, otherwise the request. Used by fetches without a prefix. */
     CURRENT(Requirement.STREAM, Requirement.STREAM, Requirement.STREAM);
 
     final Requirement head;
@@ -55,7 +55,7 @@ enum Direction {
         return payload == null ? head(context) == null : !payload.complete();
     }
 
-    /** Whether a rule that waits would see more of the body of an HTTP message. */
+    /** Returns whether more of the HTTP body may arrive if a rule waits. */
     boolean awaitsBody(SampleContext context) {
         Payload body = context.inputIsFinal() ? null : body(context);
         return body != null && !body.complete();

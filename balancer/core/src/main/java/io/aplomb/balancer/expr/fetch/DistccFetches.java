@@ -12,12 +12,12 @@ import java.util.HexFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of distcc, where a token is four letters and eight hexadecimal digits: manual 7.3.5. */
+/** Fetches for distcc messages, whose tokens consist of four letters and eight hexadecimal digits (manual section 7.3.5). */
 final class DistccFetches {
     private static final int NAME_BYTES = 4;
     private static final int TOKEN_BYTES = 12;
 
-    /** Their number is not the length of a body that follows. */
+    /** Tokens whose number is not the length of a following body. */
     private static final Set<String> WITHOUT_BODY = Set.of("DIST", "ARGC", "NFIL", "DONE", "STAT");
 
     private DistccFetches() {}
@@ -38,7 +38,7 @@ final class DistccFetches {
                         arguments -> {
                             String token = arguments.text(0);
                             if (token.length() != NAME_BYTES) {
-                                throw new ArgumentException(0, "a token has four letters");
+                                throw new ArgumentException(0, "a token must have four letters");
                             }
                             long occurrence = Math.max(1, arguments.integer(1, 1));
                             CompiledFetch read =

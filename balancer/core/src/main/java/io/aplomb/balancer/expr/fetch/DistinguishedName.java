@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An X.501 name out of its DER form, printed as OpenSSL does: {@code /C=FR/O=Acme/CN=www}. Values
- * stay octets (RFC 5280 section 4.1.2.4).
- */
+/** X.501 name parsed from DER and printed as OpenSSL does: {@code /C=FR/O=Acme/CN=www} (RFC 5280 section 4.1.2.4). Values are byte strings. Immutable. */
 public final class DistinguishedName {
 
     private static final int SEQUENCE = 0x30;
@@ -51,7 +48,7 @@ public final class DistinguishedName {
         this.entries = entries;
     }
 
-    /** Reads the DER form; what cannot be read is left out. */
+    /** Parses the DER encoding, stopping at the first malformed entry. */
     public static DistinguishedName of(byte[] der) {
         List<Entry> entries = new ArrayList<>();
         Der name = new Der(der, 0, der.length).enter(SEQUENCE);
@@ -72,7 +69,7 @@ public final class DistinguishedName {
         return new DistinguishedName(entries);
     }
 
-    /** All entries: {@code /C=FR/CN=www}. */
+    /** Returns all entries in the form {@code /C=FR/CN=www}. */
     public String oneLine() {
         StringBuilder out = new StringBuilder();
         entries.forEach(
@@ -80,7 +77,7 @@ public final class DistinguishedName {
         return out.toString();
     }
 
-    /** Last entry first, separated by commas, special characters escaped: RFC 2253. */
+    /** Returns the RFC 2253 form: last entry first, comma-separated, with special characters escaped. */
     String rfc2253() {
         StringBuilder out = new StringBuilder();
         for (Entry entry : entries.reversed()) {
@@ -105,7 +102,7 @@ public final class DistinguishedName {
         }
     }
 
-    /** The value of an entry by its short name, counted from 1, or from the end from -1. */
+    /** Returns the value of an entry by short name and occurrence, where 1 is the first and -1 the last. */
     @Nullable String entry(String name, int occurrence) {
         List<String> values =
                 entries.stream()
@@ -169,7 +166,7 @@ public final class DistinguishedName {
             return at < end ? bytes[at] & 0xFF : -1;
         }
 
-        /** The inside of the next value, and moves past it; null when it has another tag. */
+        /** Returns a cursor over the contents of the next value and skips that value. Returns null if its tag differs. */
         @Nullable Der enter(int tag) {
             if (at + 2 > end || peekTag() != tag) {
                 return null;

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects fetches while the registry is made. */
+/** Builder for the fetch registry. */
 final class FetchTable {
 
     private final Map<String, SampleFetch> byName = new LinkedHashMap<>();
 
-    /** Starts a fetch under these names, today's first. */
+    /** Starts the definition of a fetch, given its current name and any aliases. */
     Definition fetch(String name, String... aliases) {
         return new Definition(name, List.of(aliases));
     }
@@ -26,7 +26,7 @@ final class FetchTable {
         return byName;
     }
 
-    /** What is said of one fetch, ended by {@link #as} or {@link #compiledBy}. */
+    /** Builder for one fetch. Finish it with {@link #as} or {@link #compiledBy}. */
     final class Definition {
         private final String name;
         private final List<String> aliases;
@@ -54,12 +54,12 @@ final class FetchTable {
             return this;
         }
 
-        /** For a fetch without arguments. */
+        /** Registers a fetch without arguments. */
         void as(CompiledFetch fetch) {
             compiledBy(_ -> fetch);
         }
 
-        /** For a fetch with arguments. */
+        /** Registers a fetch with arguments. */
         void compiledBy(SampleFetch.Compiler compiler) {
             Signature signature =
                     new Signature(name, aliases, parameters, SampleType.ANY, output, requires);

@@ -8,19 +8,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All sample fetch methods by name. Immutable. */
+/** Registry of all sample fetch methods by name. Immutable. */
 public final class Fetches {
 
     private static final NavigableMap<String, SampleFetch> BY_NAME = registry();
 
     private Fetches() {}
 
-    /** The fetch of this name or alias, or null. */
+    /** Returns the fetch with this name or alias, or null. */
     public static @Nullable SampleFetch find(String name) {
         return BY_NAME.get(name);
     }
 
-    /** All names and aliases. */
+    /** Returns all names and aliases. */
     public static NavigableSet<String> names() {
         return Collections.unmodifiableNavigableSet(new TreeSet<>(BY_NAME.keySet()));
     }

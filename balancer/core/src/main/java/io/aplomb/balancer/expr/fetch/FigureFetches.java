@@ -15,10 +15,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The figures of log lines as samples (manual 7.3 and 8.2.6). A time is missing as long as the
- * event that ends it has not happened.
- */
+/** Fetches for the timers and counters that appear in log lines (manual sections 7.3 and 8.2.6). A timer yields no sample until the event that ends it has occurred. */
 final class FigureFetches {
 
     private static final int MICROS = 1_000_000;
@@ -69,7 +66,7 @@ final class FigureFetches {
                 .as(of(log -> Value.of(figure.applyAsLong(log))));
     }
 
-    /** A figure that is negative as long as it is not known. */
+    /** Registers a fetch that yields no sample while its value is negative, meaning unknown. */
     private static void present(FetchTable table, String name, ToLongFunction<LogFacts> figure) {
         table.fetch(name)
                 .gives(SINT)

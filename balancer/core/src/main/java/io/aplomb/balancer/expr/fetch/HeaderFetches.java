@@ -25,10 +25,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Header fields of both messages: manual section 7.3.6. */
+/** Fetches for request and response headers (manual section 7.3.6). */
 final class HeaderFetches {
 
-    /** How far back from the last value an occurrence may be asked for, as in HAProxy. */
+    /** Maximum distance of a negative occurrence from the last value, as in HAProxy. */
     private static final int MAX_OCCURRENCE_BACK = 10;
 
     private static final Parameter NAME = optional("name", ArgumentType.TEXT);
@@ -100,11 +100,7 @@ final class HeaderFetches {
                                         convert));
     }
 
-    /**
-     * One field's value: without an occurrence the last one, or each one in turn for an ACL.
-     *
-     * @param occurrence 0 when not given
-     */
+    /** Fetch of one header value. Without an occurrence it returns the last value, and an ACL tests every value. @param occurrence 0 if not specified */
     private record HeaderValue(
             Direction direction,
             @Nullable FieldName name,
@@ -165,9 +161,7 @@ final class HeaderFetches {
                         });
     }
 
-    /**
-     * Lines of one name are one list (RFC 9110 section 5.3; for cookies RFC 9113 section 8.2.3).
-     */
+    /** Registers {@code req.fhdr_list}, which joins all lines of a header into one list (RFC 9110 section 5.3; for cookies, RFC 9113 section 8.2.3). */
     private static void list(FetchTable table) {
         table.fetch("req.fhdr_list")
                 .takes(NAME)
@@ -268,9 +262,7 @@ final class HeaderFetches {
         out.writeBytes(Octets.of(text));
     }
 
-    /**
-     * The integers of HAProxy's SPOE protocol: 4 bits and a flag in the first octet, then 7 each.
-     */
+    /** Writes a variable-length integer of HAProxy's SPOE protocol: 4 bits and a flag in the first byte, then 7 bits per byte. */
     private static void writeVariableInteger(ByteArrayOutputStream out, int number) {
         if (number < 240) {
             out.write(number);
@@ -308,7 +300,7 @@ final class HeaderFetches {
         return Value.of(text).castTo(SINT) instanceof Value.IntValue number ? number : Value.of(0L);
     }
 
-    /** An address; a port after one of IPv4 is dropped, and anything else there spoils it. */
+    /** Parses an address. A port after an IPv4 address is ignored; any other suffix makes it invalid. */
     private static @Nullable Value address(String text) {
         int colon = text.indexOf(':');
         boolean port = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");

@@ -7,17 +7,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a field over all its lines, whole or split at commas outside quotes. */
+/** Iteration over the values of a header across all its lines, either whole or split at unquoted commas. */
 final class HeaderValues {
 
     private HeaderValues() {}
 
-    /**
-     * Walks the values in order until one passes.
-     *
-     * @param name null for every field
-     * @param split whether a comma starts another value
-     */
+    /** Returns whether any value passes the test, trying them in order. @param name the header, or null for all headers @param split whether commas separate values */
     static boolean any(
             HttpHead head, @Nullable FieldName name, boolean split, Predicate<String> test) {
         int index = next(head, name, 0);
@@ -31,7 +26,7 @@ final class HeaderValues {
         return false;
     }
 
-    /** How many values there are. */
+    /** Returns the number of values. */
     static int count(HttpHead head, @Nullable FieldName name, boolean split) {
         int[] count = {0};
         any(
@@ -45,7 +40,7 @@ final class HeaderValues {
         return count[0];
     }
 
-    /** The value at a place counted from 1, or from the end from -1; null when there is none. */
+    /** Returns the value at an occurrence, where 1 is the first and -1 the last, or null if there is none. */
     static @Nullable String occurrence(
             HttpHead head, @Nullable FieldName name, boolean split, int occurrence) {
         List<String> values = new ArrayList<>(2);
@@ -61,7 +56,7 @@ final class HeaderValues {
         return index >= 0 && index < values.size() ? values.get(index) : null;
     }
 
-    /** Received values have none at their ends, but a rule can write some. */
+    /** Trims spaces and tabs. Received values are already trimmed, but values written by rules may not be. */
     private static String withoutBlanks(String value) {
         int from = 0;
         int to = value.length();

@@ -19,9 +19,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A message as the blocks that HAProxy would keep it in, without trailers: manual section 7.3.7.
- */
+/** Fetches that present a message as the HTX blocks in which HAProxy would store it, without trailers (manual section 7.3.7). */
 final class HtxFetches {
 
     private static final Block UNUSED = new Block(Type.UNUSED, 0, "", "");
@@ -55,9 +53,7 @@ final class HtxFetches {
             return Math.max(0, sizeBytes - usedBytes());
         }
 
-        /**
-         * @param index -1 for the last
-         */
+        /** Returns the block at the index, where -1 is the last. */
         Block at(int index) {
             return index < 0
                     ? blocks.getLast()
@@ -117,7 +113,7 @@ final class HtxFetches {
         return switch (word) {
             case "head", "first" -> 0;
             case "tail" -> -1;
-            default -> throw new ArgumentException(0, "a block is a number, head, first or tail");
+            default -> throw new ArgumentException(0, "expected a block number, head, first or tail");
         };
     }
 

@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Constants, clock, process and variables: manual section 7.3.2. */
+/** Fetches for constants, the clock, the process and variables (manual section 7.3.2). */
 final class InternalFetches {
 
     private static final long MICROS = 1_000_000;

@@ -6,7 +6,7 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A fetch of content in motion, with the test whether more input may change it. */
+/** Fetch of content that is still arriving, with a test for whether more input may change the result. */
 record Moving(CompiledFetch read, Predicate<SampleContext> growing) implements CompiledFetch {
 
     @Override

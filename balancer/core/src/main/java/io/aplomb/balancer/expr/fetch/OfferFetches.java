@@ -20,9 +20,7 @@ import java.util.HexFormat;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * What a client offered in its hello, of which fingerprints such as JA3 are made (manual 7.3.4).
- */
+/** Fetches for the ClientHello fields from which fingerprints such as JA3 are computed (manual section 7.3.4). */
 final class OfferFetches {
 
     private OfferFetches() {}
@@ -72,7 +70,7 @@ final class OfferFetches {
         };
     }
 
-    /** RFC 8701 section 2: 0x0A0A, 0x1A1A and so on are picked at random and mean nothing. */
+    /** Removes the GREASE values 0x0A0A, 0x1A1A and so on, which clients pick at random (RFC 8701 section 2). */
     private static Bytes withoutGrease(Bytes list) {
         ByteBuffer kept = ByteBuffer.allocate(list.length());
         ClientOffer.codes(list)

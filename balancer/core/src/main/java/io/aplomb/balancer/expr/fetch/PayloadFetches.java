@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Octets as they come: manual section 7.3.5. */
+/** Fetches for raw connection payload (manual section 7.3.5). */
 final class PayloadFetches {
 
     private static final int SERVER_HELLO = 2;
@@ -65,7 +65,7 @@ final class PayloadFetches {
                                                 || direction.awaitsBody(context)));
     }
 
-    /** In HTTP mode it is the message that waits. */
+    /** Returns the buffered length, which in HTTP mode is the size of the buffered message. */
     private static @Nullable Value buffered(Direction direction, SampleContext context) {
         Payload payload = direction.payload(context);
         if (payload != null) {
@@ -120,7 +120,7 @@ final class PayloadFetches {
                         });
     }
 
-    /** A block whose length stands before it. */
+    /** A length-prefixed block. */
     private record CountedPart(int countOffset, int countLength, String blockOffset) {
 
         static CountedPart of(Arguments arguments) throws ArgumentException {
@@ -206,7 +206,7 @@ final class PayloadFetches {
                                                 && serverHello(context) == null));
     }
 
-    /** Gives the first protocol that the client offers; an ACL compares with each. */
+    /** Fetch of the first protocol that the client offers. An ACL tests every protocol. */
     private record Protocols(CompiledFetch first) implements CompiledFetch {
         @Override
         public @Nullable Value fetch(SampleContext context) {

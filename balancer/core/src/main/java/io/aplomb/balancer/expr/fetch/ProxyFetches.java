@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Frontends, backends and servers: manual sections 7.3.2 and 7.3.3. */
+/** Fetches for frontends, backends and servers (manual sections 7.3.2 and 7.3.3). */
 final class ProxyFetches {
 
     private ProxyFetches() {}
@@ -108,7 +108,7 @@ final class ProxyFetches {
         return backend == null ? null : Value.of(backend.name());
     }
 
-    /** For a request that got none the frontend stands in, as in {@code %b}. */
+    /** Returns the backend or, for a request without one, the frontend, like {@code %b}. */
     private static @Nullable ProxyFacts currentBackend(SampleContext context) {
         ProxyFacts backend = context.backend();
         return backend == null && context.requestHead() != null ? context.frontend() : backend;
@@ -124,7 +124,7 @@ final class ProxyFetches {
         return server == null ? null : Value.of(server.id());
     }
 
-    /** With no usable server, twice the queue: a fair estimate, one will be back soon. */
+    /** Returns the average queue length per usable server. Without one, estimates twice the queue length, assuming that a server will soon return. */
     private static long averageQueue(ProxyFacts backend) {
         int usable = backend.usableServers();
         long queued = backend.totalQueued();
@@ -181,7 +181,7 @@ final class ProxyFetches {
         };
     }
 
-    /** {@code backend/server}, or {@code server} of the current backend. */
+    /** Resolves {@code backend/server}, or {@code server} in the current backend. */
     private static Function<SampleContext, @Nullable ServerFacts> server(Arguments arguments)
             throws ArgumentException {
         String text = arguments.text(0);
@@ -200,7 +200,7 @@ final class ProxyFetches {
         };
     }
 
-    /** That of the section in which the expression stands, though the request went to another. */
+    /** Returns the backend of the section that contains the expression, even if the request went to another backend. */
     private static @Nullable ProxyFacts ownBackend(SampleContext context) {
         String section = context.section();
         ProxyFacts own = section == null ? null : context.proxies().backend(section);

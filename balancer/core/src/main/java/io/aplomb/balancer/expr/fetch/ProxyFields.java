@@ -6,7 +6,7 @@ import io.aplomb.balancer.expr.ArgumentException;
 import java.util.Locale;
 import java.util.Map;
 
-/** The types of fields in a PROXY protocol header of version 2 (proxy-protocol.txt, 2.2). */
+/** TLV types of the PROXY protocol version 2 header (proxy-protocol.txt, section 2.2). */
 public final class ProxyFields {
 
     public static final int ALPN = 0x01;
@@ -39,7 +39,7 @@ public final class ProxyFields {
 
     private ProxyFields() {}
 
-    /** The type that an argument names: by its name or its number. */
+    /** Parses a type given by name or number. */
     static int type(String text) throws ArgumentException {
         Integer named = NAMES.get(text.toUpperCase(Locale.ROOT));
         if (named != null) {
@@ -51,7 +51,7 @@ public final class ProxyFields {
                 return type;
             }
         } catch (NumberFormatException notANumber) {
-            // said below
+            // reported below
         }
         throw new ArgumentException(0, "'" + text + "' is not the type of a PROXY protocol field");
     }

@@ -5,13 +5,7 @@ import io.aplomb.balancer.expr.value.Octets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The routing cookie in the first packet of a remote desktop connection: TPKT (RFC 1006), X.224
- * connection request, then {@code Cookie: name=value} (MS-RDPBCGR section 2.2.1.1).
- *
- * @param partial whether more octets are needed to tell
- * @param name null when there is no cookie
- */
+/** Routing cookie in the first packet of an RDP connection: TPKT (RFC 1006), an X.224 connection request, then {@code Cookie: name=value} (MS-RDPBCGR section 2.2.1.1). @param partial whether more bytes are needed to decide @param name null if there is no cookie */
 record RdpCookie(boolean partial, @Nullable String name, @Nullable String text) {
 
     private static final int TPKT_VERSION = 3;
@@ -35,7 +29,7 @@ record RdpCookie(boolean partial, @Nullable String name, @Nullable String text) 
         return cookie(Octets.text(payload.slice(COOKIE_OFFSET, length)));
     }
 
-    /** The value when the name is the wanted one, ignoring case; any name when none is wanted. */
+    /** Returns the value if the name matches, ignoring case. An empty name matches any cookie. */
     @Nullable String value(String wanted) {
         boolean matches = name != null && (wanted.isEmpty() || name.equalsIgnoreCase(wanted));
         return matches ? text : null;

@@ -22,7 +22,7 @@ import io.aplomb.http.HttpHead;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Start lines and what is made of them: manual section 7.3.6. */
+/** Fetches for request and status lines and for values derived from them (manual section 7.3.6). */
 final class RequestFetches {
 
     private static final int HTTP_PORT = 80;
@@ -144,7 +144,7 @@ final class RequestFetches {
         return text.isEmpty() ? null : Value.of(text);
     }
 
-    /** Host, then the path; without a host just the path. */
+    /** Returns the Host header, if any, followed by the path. */
     private static String base(HttpHead head) {
         return head.firstValue(FieldName.HOST) + head.path();
     }

@@ -10,7 +10,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** What rules have done to the stream: manual section 7.3.2. */
+/** Fetches for state that rules have set on the stream (manual section 7.3.2). */
 final class RuleFetches {
     private RuleFetches() {}
 

@@ -2,14 +2,14 @@ package io.aplomb.balancer.expr.fetch;
 
 import java.security.cert.X509Certificate;
 
-/** How OpenSSL calls the algorithm a certificate is signed with. */
+/** OpenSSL's names for certificate signature algorithms. */
 public final class SignatureNames {
 
     private static final String WITH = "with";
 
     private SignatureNames() {}
 
-    /** SHA256withRSA is RSA-SHA256 in OpenSSL, SHA256withECDSA is ecdsa-with-SHA256. */
+    /** Returns OpenSSL's name for the signature algorithm, such as RSA-SHA256 for SHA256withRSA or ecdsa-with-SHA256 for SHA256withECDSA. */
     public static String openSsl(X509Certificate certificate) {
         String name = certificate.getSigAlgName();
         int with = name.indexOf(WITH);

@@ -3,30 +3,28 @@ package io.aplomb.balancer.expr.fetch;
 import io.aplomb.balancer.expr.facts.Payload;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A ClientHello in the form of SSL 2, in which old clients also offer TLS: RFC 5246 appendix E.2.
- */
+/** Parser for the SSL 2 format of the ClientHello, which old clients also use to offer TLS (RFC 5246 appendix E.2). */
 final class Ssl2Hello {
     private static final int MARK = 0x8000;
     private static final int CLIENT_HELLO = 1;
     private static final int LENGTH_BYTES = 2;
 
-    /** Length, type, version, and the lengths of cipher specs, session id and challenge. */
+    /** Size of the length, type and version fields and of the lengths of cipher specs, session ID and challenge. */
     private static final int HEAD_BYTES = 11;
 
     private Ssl2Hello() {}
 
-    /** The version that it offers, major in the high octet; -1 unless a whole one is there. */
+    /** Returns the offered version with the major number in the high byte, or -1 without a complete hello. */
     static int version(@Nullable Payload payload) {
         return payload != null && size(payload) > 0 && !isPartial(payload) ? word(payload, 3) : -1;
     }
 
-    /** Whether more input may make it one. */
+    /** Returns whether more input may complete a hello. */
     static boolean isPartial(@Nullable Payload payload) {
         return payload != null && size(payload) > payload.length();
     }
 
-    /** How many octets it has at least; 0 if it is none. */
+    /** Returns the minimum size of the hello in bytes, or 0 if the data is not one. */
     private static int size(Payload payload) {
         if (payload.length() > 0 && payload.octet(0) << 8 < MARK) {
             return 0;

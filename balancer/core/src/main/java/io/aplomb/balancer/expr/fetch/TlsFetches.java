@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of both sides: manual section 7.3.4. */
+/** Fetches for TLS properties of the client and server connections (manual section 7.3.4). */
 final class TlsFetches {
 
     private static final List<String> SECRETS =

@@ -17,10 +17,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters of the request's target and of forms: manual section 7.3.6. */
+/** Fetches for URL and form parameters (manual section 7.3.6). */
 final class UrlFetches {
 
-    /** The body of a form, and the query, beyond which no parameter is looked for. */
+    /** Maximum number of bytes of a form body that are searched for a parameter. */
     private static final int MAX_FORM_BYTES = 1 << 20;
 
     private UrlFetches() {}
@@ -69,7 +69,7 @@ final class UrlFetches {
                 : Octets.text(body.slice(0, Math.min(body.length(), MAX_FORM_BYTES)));
     }
 
-    /** A parameter's first value; each in turn for an ACL. */
+    /** Fetch of a parameter's first value. An ACL tests every value. */
     private record ParameterValue(
             Function<SampleContext, @Nullable String> text,
             String name,

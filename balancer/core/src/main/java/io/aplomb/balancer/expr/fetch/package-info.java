@@ -1,4 +1,4 @@
-/** Sample fetch methods, grouped by the sections of HAProxy's manual: 7.3.2 to 7.3.6. */
+/** Sample fetch methods, grouped by section of the HAProxy manual (7.3.2 to 7.3.6). */
 @NullMarked
 package io.aplomb.balancer.expr.fetch;
 

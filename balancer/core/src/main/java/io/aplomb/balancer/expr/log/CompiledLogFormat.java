@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** A format string as its pieces. */
+/** Format string compiled to a list of nodes. */
 record CompiledLogFormat(List<LogNode> nodes, LogUse use, String source) implements LogFormat {
 
     CompiledLogFormat {
@@ -15,7 +15,7 @@ record CompiledLogFormat(List<LogNode> nodes, LogUse use, String source) impleme
 
     @Override
     public void render(SampleContext context, StringBuilder out) {
-        // Where nothing is captured, the space before serves for the space after.
+        // If a capture variable prints nothing, the spaces around it collapse into one.
         boolean afterSpace = true;
         for (LogNode node : nodes) {
             int before = out.length();

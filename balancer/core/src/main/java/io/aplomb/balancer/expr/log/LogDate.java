@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 
-/** Dates of log lines: {@code 06/Feb/2009:12:14:14.655}, with an offset, or in UTC. */
+/** Formatter for dates in log lines, such as {@code 06/Feb/2009:12:14:14.655}. */
 final class LogDate {
 
     private static final String[] MONTHS = {
@@ -15,20 +15,20 @@ final class LogDate {
 
     private LogDate() {}
 
-    /** Local time with milliseconds. */
+    /** Appends the local time with milliseconds. */
     static void appendMilliseconds(long epochUs, ZoneId zone, StringBuilder out) {
         append(date(epochUs, zone), out);
         out.append('.');
         pad(out, milliseconds(epochUs), 3);
     }
 
-    /** UTC with its offset, {@code +0000}. */
+    /** Appends the UTC time with the offset {@code +0000}. */
     static void appendUtc(long epochUs, StringBuilder out) {
         append(date(epochUs, ZoneOffset.UTC), out);
         out.append(" +0000");
     }
 
-    /** Local time with its offset. */
+    /** Appends the local time with its offset. */
     static void appendLocal(long epochUs, ZoneId zone, StringBuilder out) {
         ZonedDateTime date = date(epochUs, zone);
         append(date, out);
@@ -38,7 +38,7 @@ final class LogDate {
         pad(out, Math.abs(minutes) % 60, 2);
     }
 
-    /** The milliseconds inside the second. */
+    /** Returns the millisecond of the second. */
     static int milliseconds(long epochUs) {
         return (int) (Math.floorMod(epochUs, MICROS) / 1000);
     }

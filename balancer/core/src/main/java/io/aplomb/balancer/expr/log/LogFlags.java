@@ -1,18 +1,11 @@
 package io.aplomb.balancer.expr.log;
 
-/**
- * Flags of a variable: {@code %{+Q,+X,-E}ci}.
- *
- * @param quote Q: text in double quotes
- * @param hexadecimal X: addresses and numbers as hexadecimal digits
- * @param escape E: a backslash before quote, backslash and closing bracket
- * @param mandatory M: a dash for what is absent
- */
+/** Flags of a log variable, as in {@code %{+Q,+X,-E}ci}. @param quote Q: put text in double quotes @param hexadecimal X: print addresses and numbers in hexadecimal @param escape E: escape quotes, backslashes and closing brackets with a backslash @param mandatory M: print a dash for an absent value */
 record LogFlags(boolean quote, boolean hexadecimal, boolean escape, boolean mandatory) {
 
     static final LogFlags NONE = new LogFlags(false, false, false, false);
 
-    /** The same with one flag set or cleared. */
+    /** Returns a copy with one flag set or cleared. */
     LogFlags with(char flag, boolean set) {
         return switch (flag) {
             case 'Q' -> new LogFlags(set, hexadecimal, escape, mandatory);

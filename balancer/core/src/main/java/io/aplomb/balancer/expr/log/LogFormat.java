@@ -5,39 +5,39 @@ import io.aplomb.balancer.expr.SampleExpression;
 import java.util.List;
 import java.util.Set;
 
-/** A log-format string, compiled. Immutable, for any thread. */
+/** Compiled log-format string. Immutable and thread-safe. */
 @FunctionalInterface
 public interface LogFormat {
 
-    /** Appends the text for this context. */
+    /** Appends the text rendered for the context. */
     void render(SampleContext context, StringBuilder out);
 
-    /** The expressions inside; none in a format that is not made of pieces. */
+    /** Returns the sample expressions in the format. Custom implementations have none. */
     default List<SampleExpression> expressions() {
         return List.of();
     }
 
-    /** The variables inside, which need the figures of a log. */
+    /** Returns the log variables in the format, which need the stream's log data. */
     default Set<LogVariable> variables() {
         return Set.of();
     }
 
-    /** Whether it may tell something that is not known once the server has answered. */
+    /** Returns whether the format may print a value that is not yet known when the server responds. */
     default boolean awaitsEnd() {
         return true;
     }
 
-    /** The text it was compiled from, empty when there is none. */
+    /** Returns the source text, or an empty string if there is none. */
     default String source() {
         return "";
     }
 
-    /** A format that is always this text. */
+    /** Returns a format that always renders this text. */
     static LogFormat literal(String text) {
         return new CompiledLogFormat(List.of(new LogNode.Text(text)), LogUse.MESSAGE, text);
     }
 
-    /** The text for this context. */
+    /** Returns the text rendered for the context. */
     default String render(SampleContext context) {
         StringBuilder out = new StringBuilder(128);
         render(context, out);

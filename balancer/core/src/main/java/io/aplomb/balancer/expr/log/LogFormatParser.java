@@ -10,22 +10,17 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles log-format strings: manual section 8.2.6. */
+/** Compiler for log-format strings (manual section 8.2.6). */
 public final class LogFormatParser {
 
     private final SampleParser samples;
 
-    /** A parser whose expressions are compiled by that one. */
+    /** Creates a parser that compiles embedded expressions with {@code samples}. */
     public LogFormatParser(SampleParser samples) {
         this.samples = samples;
     }
 
-    /**
-     * Compiles a format string.
-     *
-     * @param text one word of the configuration, its own quoting already undone
-     * @return null when it is wrong; then the diagnostics have grown
-     */
+    /** Compiles a format string. @param text one token, with the configuration's own quoting already resolved @return the format, or null after reporting an error */
     public @Nullable LogFormat parse(
             String text, LogUse use, SourcePosition position, Diagnostics out) {
         return new Compilation(text, use, position, out).format();
@@ -84,7 +79,7 @@ public final class LogFormatParser {
             }
         }
 
-        /** What a percent sign starts. */
+        /** Parses the variable or expression that starts at a percent sign. */
         private boolean item() {
             endText();
             int start = at++;
@@ -111,7 +106,7 @@ public final class LogFormatParser {
                     refuse(
                             at,
                             end - at + 1,
-                            "unknown log-format flag '%s': Q, X, E and M are known"
+                            "unknown log-format flag '%s': expected Q, X, E or M"
                                     .formatted(flag));
                     return null;
                 }
@@ -141,7 +136,7 @@ public final class LogFormatParser {
             return true;
         }
 
-        /** Where the bracket of an expression closes: not inside its arguments or quotes. */
+        /** Returns the index of the bracket that closes an expression, ignoring brackets in its arguments or quotes. */
         private int closingBracket(int from) {
             char quote = 0;
             boolean inArguments = false;

@@ -11,7 +11,7 @@ import io.aplomb.base.SourcePosition;
 import java.util.List;
 import java.util.Set;
 
-/** The ready-made log formats: manual sections 8.2.1 to 8.2.5. */
+/** The predefined log formats (manual sections 8.2.1 to 8.2.5). */
 public final class LogFormats {
 
     private static final String HTTP_TEXT =
@@ -38,11 +38,11 @@ public final class LogFormats {
                     "%{+Q}o %{-Q}ci - - [%trg] %r %ST %B \"\" \"\" %cp %ms %ft %b %s %TR %Tw %Tc"
                             + " %Tr %Ta %tsc %ac %fc %bc %sc %rc %sq %bq %CC %CS %hrl %hsl");
 
-    /** Without any option, when a connection is accepted. */
+    /** The default format, logged when a connection is accepted. */
     public static final LogFormat CONNECT =
             new Connect(compile("%ci:%cp to %fi:%fp"), compile("%ci:%cp"));
 
-    /** When a connection fails before there is a stream, without {@code error-log-format}. */
+    /** The format for a connection that fails before it has a stream, unless {@code error-log-format} is set. */
     public static final LogFormat CONNECTION_ERROR = new ConnectionError(compile("%ci:%cp [%t]"));
 
     private LogFormats() {}

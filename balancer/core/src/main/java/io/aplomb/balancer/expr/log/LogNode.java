@@ -3,19 +3,19 @@ package io.aplomb.balancer.expr.log;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.SampleExpression;
 
-/** A piece of a format string. */
+/** One element of a format string. */
 sealed interface LogNode {
 
     /** Verbatim text. */
     record Text(String text) implements LogNode {}
 
-    /** One or more spaces: printed as one, and none beside another. */
+    /** One or more spaces. Adjacent separators print a single space. */
     record Separator() implements LogNode {}
 
-    /** {@code %ci}. */
+    /** A variable such as {@code %ci}. */
     record Variable(LogVariable variable, LogFlags flags) implements LogNode {}
 
-    /** {@code %[expression]}. */
+    /** A sample expression, {@code %[expression]}. */
     record Sample(SampleExpression expression, LogFlags flags) implements LogNode {
 
         void render(SampleContext context, LogUse use, StringBuilder out) {

@@ -1,12 +1,12 @@
 package io.aplomb.balancer.expr.log;
 
-/** Texts as log lines and messages write them: manual section 8.6. */
+/** Quoting and escaping of text in log lines and HTTP messages (manual section 8.6). */
 final class LogText {
 
     private static final String HEX = "0123456789ABCDEF";
     private static final String ESCAPED = "\"\\]";
 
-    /** Which octets are written as an escape character and two hexadecimal digits. */
+    /** Set of bytes that are written as an escape character and two hexadecimal digits. */
     enum Encoding {
         /** None. */
         RAW('#', "") {
@@ -19,7 +19,7 @@ final class LogText {
         URI('#', "\"#"),
         /** For captured headers between braces. */
         HEADER('#', "\"#{|}"),
-        /** For headers and bodies: what RFC 9110 section 5.5 leaves out. */
+        /** For headers and bodies: the control characters that RFC 9110 section 5.5 excludes. */
         MESSAGE('%', "") {
             @Override
             boolean encodes(char c) {
@@ -42,7 +42,7 @@ final class LogText {
 
     private LogText() {}
 
-    /** Appends a text, quoted and escaped as the flags say. */
+    /** Appends text, quoted and escaped according to the flags. */
     static void append(String text, Encoding encoding, LogFlags flags, StringBuilder out) {
         if (flags.quote()) {
             out.append('"');
@@ -53,7 +53,7 @@ final class LogText {
         }
     }
 
-    /** Appends a text, escaped as the flags say. */
+    /** Appends text, escaped according to the flags but not quoted. */
     static void appendBare(String text, Encoding encoding, LogFlags flags, StringBuilder out) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

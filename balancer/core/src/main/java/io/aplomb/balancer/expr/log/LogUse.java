@@ -1,13 +1,13 @@
 package io.aplomb.balancer.expr.log;
 
-/** What a format string is rendered into: it decides how absent and odd values are written. */
+/** Destination of a rendered format string, which determines how absent values and special characters are written. */
 public enum LogUse {
     /** A log line: an absent value is a dash. */
     LOG,
-    /** A header, a path, a body: an absent value is empty, control characters are encoded. */
+    /** A header, path or body: an absent value is empty, and control characters are encoded. */
     MESSAGE,
-    /** A unique id: as a message, but blanks in a row are one, as in a log line. */
+    /** A unique ID: like a message, but consecutive spaces collapse as in a log line. */
     IDENTIFIER,
-    /** A variable, what a check sends or expects: an absent value is empty, nothing is encoded. */
+    /** A variable, or data that a check sends or expects: an absent value is empty, and nothing is encoded. */
     DATA
 }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Variables of log formats: the table of manual section 8.2.6. */
+/** Log format variables, from the table in manual section 8.2.6. */
 public enum LogVariable {
     BYTES_TO_CLIENT("B"),
     REQUEST_COOKIE("CC"),
@@ -54,7 +54,7 @@ public enum LogVariable {
     RESPONSE_HEADERS("hs"),
     RESPONSE_HEADER_LIST("hsl"),
     MILLISECONDS("ms"),
-    /** Sets the flags of all that follows; prints nothing. */
+    /** Sets the default flags for the rest of the format and prints nothing. */
     OPTIONS("o"),
     PID("pid"),
     REQUEST_LINE("r", true),
@@ -90,17 +90,17 @@ public enum LogVariable {
         this.http = http;
     }
 
-    /** What follows the percent sign. */
+    /** Returns the name that follows the percent sign. */
     public String word() {
         return word;
     }
 
-    /** Whether it makes sense in HTTP mode only. */
+    /** Returns whether the variable is meaningful only in HTTP mode. */
     public boolean needsHttp() {
         return http;
     }
 
-    /** The variable of this word, or null. */
+    /** Returns the variable with this name, or null. */
     static @Nullable LogVariable of(String word) {
         return BY_WORD.get(word);
     }

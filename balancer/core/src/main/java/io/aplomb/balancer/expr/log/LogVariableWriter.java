@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Writes one variable of a log format. */
+/** Writer for the variables of a log format. */
 record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder out) {
 
     private static final String BAD_REQUEST = "<BADREQ>";
@@ -32,7 +32,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         }
     }
 
-    /** A health check has no figures, but a backend and a server. */
+    /** Writes the backend or server name in a health check, which has no other log data. */
     private void writeChecked(LogVariable variable) {
         ProxyFacts backend = context.backend();
         ServerFacts server = context.server();
@@ -43,7 +43,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         }
     }
 
-    /** What is known without a stream's figures. */
+    /** Writes a variable that does not need the stream's log data. Returns false for any other variable. */
     private boolean writeConnection(LogVariable variable) {
         ConnectionFacts client = context.clientConnection();
         ConnectionFacts server = context.serverConnection();
@@ -82,7 +82,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         return true;
     }
 
-    /** The address decides: a connection may end before its handshake. */
+    /** Returns whether the client uses TLS. Also checks the listener, because a connection may end before its handshake. */
     private static boolean overTls(SampleContext context) {
         ListenerFacts listener = context.listener();
         return context.clientConnection().tls() != null || (listener != null && listener.overTls());
@@ -90,8 +90,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
 
     private boolean writeCaptures(LogVariable variable) {
         Captures captures = context.captures();
-        // Without a good request there is nothing to have captured from: not even braces are
-        // printed.
+        // Without a valid request there are no captures, and not even the braces are printed.
         boolean read = captures.requestLine() != null || context.requestPayload() != null;
         int requestSlots = read ? captures.requestSlots() : 0;
         int responseSlots = read ? captures.responseSlots() : 0;
@@ -186,7 +185,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         return true;
     }
 
-    /** A figure that still grows carries a plus sign: {@code option logasap}. */
+    /** Appends the plus sign that marks a value as not final ({@code option logasap}). */
     private StringBuilder early(LogFacts log) {
         return log.early() ? out.append('+') : out;
     }
@@ -231,7 +230,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         }
     }
 
-    /** A client on a unix socket has the listener's number for a port. */
+    /** Writes a port. For a client on a unix socket, writes the listener's ID instead. */
     private void port(@Nullable IpAddress address, int port, boolean clientSide) {
         ListenerFacts listener = context.listener();
         if (address != null) {
@@ -296,7 +295,7 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         return server == null ? 0 : server.port();
     }
 
-    /** The chosen server, unless the stream stayed in its queue or was answered locally. */
+    /** Returns the selected server, or null if the stream never left the queue or was served locally. */
     private @Nullable ServerFacts dialledServer() {
         LogFacts log = context.logFacts();
         return log != null && (log.queueMs() < 0 || log.terminationState().startsWith("L"))

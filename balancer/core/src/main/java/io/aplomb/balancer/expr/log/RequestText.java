@@ -3,7 +3,7 @@ package io.aplomb.balancer.expr.log;
 import io.aplomb.balancer.expr.SampleContext;
 import org.jspecify.annotations.Nullable;
 
-/** The captured request line, taken apart; every part is null when there is no good line. */
+/** Parts of the captured request line. All are null if there is no valid line. */
 record RequestText(@Nullable String method, @Nullable String uri, @Nullable String version) {
 
     static RequestText of(SampleContext context) {
@@ -20,7 +20,7 @@ record RequestText(@Nullable String method, @Nullable String uri, @Nullable Stri
         return uri == null || mark < 0 ? uri : uri.substring(0, mark);
     }
 
-    /** Without scheme, host and query. */
+    /** Returns the URI without scheme, host and query. */
     @Nullable String path() {
         String whole = uriWithoutQuery();
         int scheme = whole == null ? -1 : whole.indexOf("://");
@@ -31,7 +31,7 @@ record RequestText(@Nullable String method, @Nullable String uri, @Nullable Stri
         return slash < 0 ? "" : whole.substring(slash);
     }
 
-    /** With its question mark; empty when there is none. */
+    /** Returns the query including its question mark, or an empty string if there is none. */
     @Nullable String query() {
         int mark = uri == null ? -1 : uri.indexOf('?');
         if (uri == null) {

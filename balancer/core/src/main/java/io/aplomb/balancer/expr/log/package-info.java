@@ -1,4 +1,4 @@
-/** Log-format strings and the ready-made log formats: HAProxy manual section 8.2. */
+/** Log-format strings and the predefined log formats (HAProxy manual, section 8.2). */
 @NullMarked
 package io.aplomb.balancer.expr.log;
 

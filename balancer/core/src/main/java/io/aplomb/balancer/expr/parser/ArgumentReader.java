@@ -5,12 +5,12 @@ import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the text of one argument into what its parameter asks for. */
+/** Parser for the text of one argument, according to the type of its parameter. */
 final class ArgumentReader {
 
     private ArgumentReader() {}
 
-    /** The value, or null when the text is not of that type. */
+    /** Returns the parsed value, or null if the text is not valid for the type. */
     static @Nullable Object read(String text, ArgumentType type) {
         return switch (type) {
             case INTEGER -> integer(text);
@@ -43,7 +43,7 @@ final class ArgumentReader {
         return address != null && address.v6() == v6 ? address : null;
     }
 
-    /** A mask given as its length in bits or as an address. */
+    /** Parses a mask written as a prefix length or as an address. */
     private static @Nullable IpAddress mask(String text, IpAddress full) {
         Long bits = integer(text);
         if (bits == null) {

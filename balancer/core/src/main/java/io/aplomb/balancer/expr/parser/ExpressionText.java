@@ -4,25 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Splits the text of an expression into keywords and their raw arguments: {@code
- * name(arg,"a,b",'c)'),name}. Quotes and backslashes are undone inside arguments only, as HAProxy
- * does on its second level (manual section 2.2).
- */
+/** Tokenizer that splits an expression into keywords and their raw arguments: {@code name(arg,"a,b",'c)'),name}. It resolves quotes and backslashes only inside arguments, like HAProxy's second level of quoting (manual section 2.2). */
 final class ExpressionText {
 
-    /**
-     * One keyword.
-     *
-     * @param offset where its name starts
-     * @param arguments null when there are no parentheses
-     */
+    /** One keyword with its arguments. @param offset the start of its name in the expression @param arguments null if there are no parentheses */
     record Part(String name, int offset, @Nullable List<RawArgument> arguments) {}
 
-    /** One argument, unquoted, and where it starts. */
+    /** One unquoted argument and its offset in the expression. */
     record RawArgument(String text, int offset) {}
 
-    /** The text cannot be split; says where. */
+    /** Signals a syntax error at an offset in the expression. */
     static final class SyntaxException extends Exception {
         final int offset;
 
@@ -120,7 +111,7 @@ final class ExpressionText {
         throw new SyntaxException(start, where + " : expected ')'");
     }
 
-    /** Undoes an escape; a backslash before anything else stands for itself. */
+    /** Appends an escaped character. For an unknown escape, appends the backslash and returns false. */
     private static boolean appendEscaped(char c, StringBuilder out) {
         switch (c) {
             case 'r' -> out.append('\r');

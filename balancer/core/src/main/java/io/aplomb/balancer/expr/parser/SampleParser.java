@@ -27,10 +27,10 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles sample expressions, {@code hdr(host),lower}: HAProxy manual section 7.3. */
+/** Compiler for sample expressions such as {@code hdr(host),lower} (HAProxy manual, section 7.3). */
 public final class SampleParser {
 
-    /** Longest expression read; a configuration line is no longer than this. */
+    /** Maximum length of an expression. A configuration line cannot be longer. */
     static final int MAX_EXPRESSION_CHARS = 65_536;
 
     private static final String FETCH = "fetch method";
@@ -38,35 +38,29 @@ public final class SampleParser {
     private final SampleResources resources;
     private final PatternSets patterns;
 
-    /** A parser which takes the files that expressions name from there. */
+    /** Creates a parser that reads the files named in expressions from {@code resources}. */
     public SampleParser(SampleResources resources) {
         this.resources = resources;
         this.patterns = new PatternSets(resources);
     }
 
-    /** Compiles an expression which names no file: see {@link #read}. */
+    /** Compiles an expression that refers to no file. See {@link #read}. */
     public static @Nullable SampleExpression parse(
             String text, SourcePosition position, Diagnostics out) {
         return new SampleParser(SampleResources.NONE).read(text, position, out);
     }
 
-    /** Whether a word can go on with the expression before it. */
+    /** Returns whether the token starts with a converter, and so can continue the preceding expression. */
     public static boolean beginsWithConverter(String word) {
         return Converters.find(word.split("[(,]", 2)[0]) != null;
     }
 
-    /** The patterns and maps that the expressions read so far use. */
+    /** Returns the pattern sets and maps used by the expressions compiled so far. */
     public PatternSets patterns() {
         return patterns;
     }
 
-    /**
-     * Compiles an expression.
-     *
-     * @param text one word, spaces already taken out by the configuration's own quoting
-     * @param position where the text starts
-     * @return null when it is wrong; then the diagnostics have grown
-     */
+    /** Compiles an expression. @param text one token, with the configuration's own quoting already resolved @param position the start of the text @return the expression, or null after reporting an error */
     public @Nullable SampleExpression read(String text, SourcePosition position, Diagnostics out) {
         if (text.length() > MAX_EXPRESSION_CHARS) {
             out.error(position, 0, "expression is too long");
@@ -87,7 +81,7 @@ public final class SampleParser {
                 : new SourcePosition(position.file(), position.line(), position.column() + offset);
     }
 
-    /** Thrown after a diagnostic has been written. */
+    /** Aborts compilation after an error has been reported. */
     private static final class Refused extends Exception {
         Refused() {
             super(null, null, false, false);
@@ -212,7 +206,7 @@ public final class SampleParser {
             return new Arguments(values, resources, patterns, position);
         }
 
-        /** Reports a wrong argument in HAProxy's words, which differ for the two kinds. */
+        /** Reports an invalid argument with HAProxy's message, which differs between fetches and converters. */
         private Refused wrong(Part part, String kind, int number, int offset, String problem) {
             String start =
                     kind.equals(FETCH)
@@ -222,7 +216,7 @@ public final class SampleParser {
             return new Refused();
         }
 
-        /** Arguments written; {@code name()} is one empty argument, which counts as none. */
+        /** Returns the arguments as written. The single empty argument of {@code name()} counts as none, except for {@code str()}. */
         private List<RawArgument> given(Part part) {
             List<RawArgument> raw = part.arguments();
             if (raw == null) {
@@ -305,7 +299,7 @@ public final class SampleParser {
         }
     }
 
-    /** Either kind of compiler. */
+    /** Common form of the fetch and converter compilers. */
     private interface Binder<T> {
         T bind(Arguments arguments) throws ArgumentException;
     }

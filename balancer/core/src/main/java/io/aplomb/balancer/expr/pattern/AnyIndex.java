@@ -4,7 +4,7 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** For methods without patterns: the value alone decides; patterns given are ignored. */
+/** Index for matching methods that test the value alone and ignore any patterns. */
 final class AnyIndex<T> implements PatternIndex<T> {
 
     private final Predicate<Value> test;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr.pattern;
 
-/** Case of the letters A to Z alone; every other octet stays. */
+/** Case conversion of the letters A to Z only. All other bytes are unchanged. */
 final class AsciiCase {
 
     private AsciiCase() {}

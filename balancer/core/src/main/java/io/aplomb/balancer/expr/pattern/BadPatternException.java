@@ -1,6 +1,6 @@
 package io.aplomb.balancer.expr.pattern;
 
-/** A text is no pattern of its matching method; the message says why, in the user's words. */
+/** Signals a pattern that is invalid for its matching method. The message is shown to the operator. */
 public final class BadPatternException extends Exception {
 
     private final int line;
@@ -14,12 +14,12 @@ public final class BadPatternException extends Exception {
         this.line = line;
     }
 
-    /** The line of the pattern file, from 1; 0 when the text is from elsewhere. */
+    /** Returns the one-based line in the pattern file, or 0 if the pattern is not from a file. */
     public int line() {
         return line;
     }
 
-    /** Why, never null. */
+    /** Returns the message, never null. */
     public String reason() {
         String message = getMessage();
         return message == null ? "bad pattern" : message;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Octets given as hexadecimal digits: manual section 7.1.5. */
+/** Index of binary patterns written in hexadecimal (manual section 7.1.5). */
 final class BinaryIndex<T> implements PatternIndex<T> {
 
     private final Map<Value, T> byOctets = new ConcurrentHashMap<>();

@@ -5,13 +5,10 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A list that one thread at a time changes while others read it without a lock. A reader sees it as
- * it was when it began.
- */
+/** List with one writer at a time and lock-free readers. Each reader works on an immutable snapshot. */
 final class GrowingList<E> {
 
-    /** What a reader sees: the first {@code size} items, which never change any more. */
+    /** Immutable view of the first {@code size} items. */
     record Shown<E>(@Nullable Object[] items, int size) {
         @SuppressWarnings("unchecked") // only add() fills the array
         E get(int index) {
@@ -21,7 +18,7 @@ final class GrowingList<E> {
 
     private volatile Shown<E> shown = new Shown<>(new Object[0], 0);
 
-    /** The list as it is now; reading it makes no garbage. */
+    /** Returns the current snapshot without allocating. */
     Shown<E> shown() {
         return shown;
     }

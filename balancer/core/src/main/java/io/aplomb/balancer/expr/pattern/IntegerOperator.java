@@ -3,7 +3,7 @@ package io.aplomb.balancer.expr.pattern;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Operators before integer patterns: manual section 7.1.2. */
+/** Comparison operator that precedes integer patterns (manual section 7.1.2). */
 public enum IntegerOperator {
     EQ,
     GE,
@@ -11,7 +11,7 @@ public enum IntegerOperator {
     LE,
     LT;
 
-    /** The operator of this word, or null. */
+    /** Returns the operator for a keyword, or null. */
     public static @Nullable IntegerOperator of(String word) {
         for (IntegerOperator operator : values()) {
             if (operator.name().toLowerCase(Locale.ROOT).equals(word)) {

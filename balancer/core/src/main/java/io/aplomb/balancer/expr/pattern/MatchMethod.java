@@ -4,45 +4,45 @@ import io.aplomb.balancer.expr.value.SampleType;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How a sample is compared with patterns: manual section 7.1, flag {@code -m}. */
+/** Method of comparing a sample with patterns, selected by {@code -m} (manual section 7.1). */
 public enum MatchMethod {
-    /** The sample is there. */
+    /** The sample exists. */
     FOUND,
-    /** It is true. */
+    /** The sample is true. */
     BOOL,
-    /** It lies in an integer range. */
+    /** The sample is in an integer range. */
     INT,
-    /** It lies in a network. */
+    /** The sample is in a network. */
     IP,
-    /** It is these octets. */
+    /** The sample equals the bytes. */
     BIN,
-    /** Its length lies in a range. */
+    /** The sample's length is in a range. */
     LEN,
-    /** It is this text. */
+    /** The sample equals the text. */
     STR,
-    /** It begins with the text. */
+    /** The sample starts with the text. */
     BEG,
-    /** It contains the text. */
+    /** The sample contains the text. */
     SUB,
-    /** It contains the text between slashes. */
+    /** The sample contains the text between slashes. */
     DIR,
-    /** It contains the text between dots and other delimiters of URLs. */
+    /** The sample contains the text between dots or other URL delimiters. */
     DOM,
-    /** It ends with the text. */
+    /** The sample ends with the text. */
     END,
-    /** A regular expression is found in it. */
+    /** The sample contains a match of the regular expression. */
     REG,
-    /** It is this HTTP method; implied by the sample's type, no word of the configuration. */
+    /** The sample is the HTTP method. Implied by the sample type; not accepted after {@code -m}. */
     METH,
-    /** It is a version {@code 3.1}; implied by the fetch, no word of the configuration. */
+    /** The sample is a version such as {@code 3.1}. Implied by the fetch; not accepted after {@code -m}. */
     VERSION;
 
-    /** The word after {@code -m}. */
+    /** Returns the keyword that follows {@code -m}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The method of this word, or null. */
+    /** Returns the method for a keyword, or null. */
     public static @Nullable MatchMethod of(String word) {
         for (MatchMethod method : values()) {
             if (method != METH && method != VERSION && method.word().equals(word)) {
@@ -52,7 +52,7 @@ public enum MatchMethod {
         return null;
     }
 
-    /** What a type is matched with when nothing is said, or null when something must be. */
+    /** Returns the default method for a type, or null if the type requires {@code -m}. */
     public static @Nullable MatchMethod defaultFor(SampleType type) {
         return switch (type) {
             case BOOL -> BOOL;
@@ -64,7 +64,7 @@ public enum MatchMethod {
         };
     }
 
-    /** What the sample is turned into before it is compared. */
+    /** Returns the type to which the sample is cast before comparison. */
     public SampleType compares() {
         return switch (this) {
             case FOUND -> SampleType.ANY;
@@ -76,7 +76,7 @@ public enum MatchMethod {
         };
     }
 
-    /** Whether samples of that type can ever be compared so: the matrix of section 7.1. */
+    /** Returns whether this method can match samples of the type, per the matrix in section 7.1. */
     public boolean accepts(SampleType type) {
         if (this == BIN) {
             return type == SampleType.STR || type == SampleType.BIN || type == SampleType.ANY;
@@ -84,7 +84,7 @@ public enum MatchMethod {
         return type.castsTo(compares());
     }
 
-    /** Whether it has no use for patterns. */
+    /** Returns whether this method ignores patterns. */
     public boolean takesNoPattern() {
         return this == FOUND || this == BOOL;
     }

@@ -12,10 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Networks, found by one look-up per prefix length in use, longest first; addresses of the other
- * family are compared as manual section 7.1.6 says.
- */
+/** Index of networks, searched with one lookup per prefix length in use, longest first. Addresses of the other family are compared as described in manual section 7.1.6. */
 final class NetworkIndex<T> implements PatternIndex<T> {
 
     private static final Pattern OCTAL_OCTET = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
@@ -27,7 +24,7 @@ final class NetworkIndex<T> implements PatternIndex<T> {
     private final List<Sparse<T>> sparse = new CopyOnWriteArrayList<>();
     private boolean hidesSome;
 
-    /** IPv4 addresses under a mask with holes, which are tried in turn after the networks. */
+    /** IPv4 pattern with a non-contiguous mask. These are tried in order after the networks. */
     private record Sparse<T>(IpAddress address, IpAddress mask, T meaning) {
         static <T> Sparse<T> of(String pattern, T meaning) throws BadPatternException {
             int slash = pattern.indexOf('/');
@@ -102,7 +99,7 @@ final class NetworkIndex<T> implements PatternIndex<T> {
         return null;
     }
 
-    /** In a pattern HAProxy reads an octet with a leading zero as inet_aton(3) does: 010 is 8. */
+    /** Parses a network. Like HAProxy and inet_aton(3), reads a part with a leading zero as octal: 010 is 8. */
     private static @Nullable IpNetwork network(String pattern) {
         return IpNetwork.parse(
                 OCTAL_OCTET

@@ -4,7 +4,7 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.Check;
 import org.jspecify.annotations.Nullable;
 
-/** Texts looked for inside: anywhere, between slashes, between the delimiters of URLs. */
+/** Index for substring matches: anywhere ({@code sub}), between slashes ({@code dir}) or between URL delimiters ({@code dom}). */
 final class PartIndex<T> implements PatternIndex<T> {
 
     private static final String DIRECTORY_DELIMITERS = "/?";
@@ -23,7 +23,7 @@ final class PartIndex<T> implements PatternIndex<T> {
                     case SUB -> "";
                     case DIR -> DIRECTORY_DELIMITERS;
                     case DOM -> DOMAIN_DELIMITERS;
-                    default -> throw Check.unreachable("not a match of parts: " + method);
+                    default -> throw Check.unreachable("not a substring match: " + method);
                 };
     }
 
@@ -68,8 +68,8 @@ final class PartIndex<T> implements PatternIndex<T> {
 
     private boolean contains(String text, String part) {
         if (part.isEmpty()) {
-            // A pattern of delimiters alone, which indexOf would find for ever: the empty last
-            // word.
+            // A pattern of only delimiters matches an empty last component. The loop below would
+            // never end for it.
             return delimiters.isEmpty() || isBoundary(text, text.length() - 1);
         }
         for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) {

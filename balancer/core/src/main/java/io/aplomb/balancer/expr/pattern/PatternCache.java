@@ -3,29 +3,23 @@ package io.aplomb.balancer.expr.pattern;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Recent outcomes of look-ups that try one pattern after the other ({@code
- * tune.pattern.cache-size}). Direct-mapped. For any thread without a lock: entries are immutable,
- * and a lost one costs a look-up.
- */
+/** Direct-mapped cache of the results of linear pattern searches ({@code tune.pattern.cache-size}). <p>Thread-safe without locking: entries are immutable, and a lost update only costs another search. */
 final class PatternCache {
     private static final int DEFAULT_ENTRIES = 10_000;
 
-    /** Longer texts are not kept, so that clients do not decide how much memory it takes. */
+    /** Longer texts are not cached, so that clients cannot control the memory use. */
     private static final int MAX_TEXT_CHARS = 256;
 
     private record Entry(Object revision, String text, @Nullable PatternEntry found) {}
 
     private volatile @Nullable Entry[] entries = new Entry[DEFAULT_ENTRIES];
 
-    /** With 0 nothing is kept. */
+    /** Discards the contents and sets the number of entries. Zero disables the cache. */
     void resize(int count) {
         entries = new Entry[count];
     }
 
-    /**
-     * @param revision stands for the patterns as they were before the look-up
-     */
+    /** Returns the cached result, or runs the lookup and caches it. @param revision identifies the state of the patterns before the lookup */
     @Nullable PatternEntry find(
             Object revision, String text, Supplier<@Nullable PatternEntry> lookUp) {
         @Nullable Entry[] all = entries;

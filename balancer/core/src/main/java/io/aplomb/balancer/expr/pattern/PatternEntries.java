@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** The entries of one version of a {@link PatternSet}, whose lock guards them. */
+/** Entries of one version of a {@link PatternSet}. Guarded by that set's lock. */
 final class PatternEntries {
 
     private final LinkedHashSet<PatternEntry> inOrder = new LinkedHashSet<>();
@@ -53,7 +53,7 @@ final class PatternEntries {
         return List.copyOf(inOrder);
     }
 
-    /** Those that can be found: of equal patterns the first. */
+    /** Returns the entries that can match: the first entry of each distinct pattern. */
     List<PatternEntry> firsts() {
         return inOrder.stream().filter(entry -> of(entry.pattern()).getFirst() == entry).toList();
     }

@@ -6,12 +6,12 @@ import io.aplomb.base.net.IpAddress;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A pattern and, in a map, the value it leads to. The value may change at any time. */
+/** A pattern and, in a map, its value. Thread-safe; the value may change at any time. */
 public final class PatternEntry {
 
     private static final AtomicLong NUMBERS = new AtomicLong(0x1000);
 
-    /** Digits that surely fit a 64-bit integer. */
+    /** Number of digits that always fits in a long. */
     private static final int MAX_DIGITS = 18;
 
     private final long number = NUMBERS.getAndIncrement();
@@ -19,25 +19,22 @@ public final class PatternEntry {
     private final int line;
     private volatile @Nullable Meaning meaning;
 
-    /** The value in all types a map can give, so that finding it makes nothing. */
+    /** The value converted to every map output type in advance, so that a lookup does not allocate. */
     private record Meaning(Value text, @Nullable Value integer, @Nullable Value address) {}
 
-    /**
-     * @param value null in a list of patterns alone
-     * @param line of the file, 0 when it came at run time
-     */
+    /** Creates an entry. @param value null in a plain pattern list @param line the line in the file, or 0 for an entry added at run time */
     PatternEntry(String pattern, @Nullable String value, int line) {
         this.pattern = pattern;
         this.line = line;
         this.meaning = value == null ? null : meaning(value);
     }
 
-    /** Identifies it on the runtime socket, as HAProxy's address of the entry does. */
+    /** Returns the entry's ID in the runtime API, where HAProxy uses its memory address. */
     public long number() {
         return number;
     }
 
-    /** The text as it was given. */
+    /** Returns the pattern as written. */
     public String pattern() {
         return pattern;
     }
@@ -46,13 +43,13 @@ public final class PatternEntry {
         return line;
     }
 
-    /** The value as it was given, or null when there is none. */
+    /** Returns the value as written, or null if there is none. */
     public @Nullable String text() {
         Meaning now = meaning;
         return now == null ? null : now.text.asText();
     }
 
-    /** The value as that type, or null when it is not one. */
+    /** Returns the value as the given type, or null if it is not valid for that type. */
     public @Nullable Value value(SampleType type) {
         Meaning now = meaning;
         if (now == null) {

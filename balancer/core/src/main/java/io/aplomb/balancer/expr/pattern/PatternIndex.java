@@ -3,38 +3,19 @@ package io.aplomb.balancer.expr.pattern;
 import io.aplomb.balancer.expr.value.Value;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Patterns of one matching method, each with what it stands for, arranged to be found fast. One
- * thread at a time changes it, any may ask meanwhile.
- *
- * @param <T> what a pattern stands for: the value of a map, anything for an ACL
- */
+/** Search structure for the patterns of one matching method, each with a payload. Allows one writer at a time and concurrent readers. @param <T> the payload type, such as a map entry */
 public interface PatternIndex<T> {
 
-    /**
-     * Adds a pattern.
-     *
-     * @throws BadPatternException when the text is not one
-     */
+    /** Adds a pattern. @throws BadPatternException if the pattern is invalid */
     void add(String pattern, T meaning) throws BadPatternException;
 
-    /**
-     * The meaning of the pattern that matches: the longest network or prefix, else the first added.
-     * Null when none does.
-     *
-     * @param value already of the type the method compares
-     */
+    /** Returns the payload of the matching pattern, or null. The longest network or prefix wins, otherwise the first pattern added. @param value the sample, already cast to the type that the method compares */
     @Nullable T find(Value value);
 
-    /**
-     * Takes out what was added as this text.
-     *
-     * @return false when nothing was done because the pattern may have hidden another one that
-     *     means the same: the index must then be made anew
-     */
+    /** Removes a pattern. @return false if nothing was removed because the pattern may shadow an equivalent one; the caller must then rebuild the index */
     boolean remove(String pattern);
 
-    /** An empty index. */
+    /** Returns an empty index for the method. */
     static <T> PatternIndex<T> of(MatchMethod method, boolean ignoreCase) {
         return switch (method) {
             case FOUND -> new AnyIndex<>(_ -> true);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads pattern files: manual section 7.1 "-f" and 7.3.1 "map". */
+/** Parser for pattern and map files (manual section 7.1 "-f" and 7.3.1 "map"). */
 final class PatternLines {
 
     private PatternLines() {}

@@ -12,16 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Patterns that rules and the runtime socket can change: those of a file, which all ACLs and maps
- * that name it share, or those written in one ACL (management manual 9.3 "show acl", "show map").
- *
- * <p>For any thread. A change is seen by the next look-up; replacing all patterns at once goes by
- * versions: {@link #prepare}, add to that version, {@link #commit}.
- */
+/** Set of patterns that rules and the runtime API can modify. It holds either the patterns of a file, shared by all ACLs and maps that name the file, or the inline patterns of one ACL (management guide 9.3, "show acl" and "show map"). <p>Thread-safe. The next lookup sees each change. To replace all patterns atomically, call {@link #prepare}, add to the new version, then {@link #commit}. */
 public final class PatternSet {
 
-    /** A host's name, and a mask or none. */
+    /** A host name with an optional mask. */
     private static final Pattern HOST = Pattern.compile("([A-Za-z][\\w.-]*)(/.*|)");
 
     private final @Nullable String file;
@@ -43,34 +37,34 @@ public final class PatternSet {
         versions.put(0, new PatternEntries());
     }
 
-    /** The file as the configuration names it, or null for patterns written in an ACL. */
+    /** Returns the file name as configured, or null for inline patterns. */
     public @Nullable String file() {
         return file;
     }
 
-    /** Who uses it: {@code used by acl at file 'F' line 3}. */
+    /** Describes the set's uses, for example {@code used by acl at file 'F' line 3}. */
     public String description() {
         return file == null
                 ? String.join(", ", uses)
                 : "pattern loaded from file '%s' used %s".formatted(file, String.join(", ", uses));
     }
 
-    /** Whether a map converter uses it. */
+    /** Returns whether a map converter uses this set. */
     public synchronized boolean isMap() {
         return listedAsMap;
     }
 
-    /** Whether an ACL uses it. */
+    /** Returns whether an ACL uses this set. */
     public synchronized boolean isAcl() {
         return listedAsAcl;
     }
 
-    /** How it is looked up. */
+    /** Returns the views through which the set is searched. */
     public List<PatternView> views() {
         return List.copyOf(views);
     }
 
-    /** Notes a use in the configuration, for {@link #description}. */
+    /** Records a use in the configuration, for {@link #description}. */
     synchronized void usedBy(String who, SourcePosition where, boolean asMap) {
         String form = file == null ? "%s file '%s' line %d" : "by %s at file '%s' line %d";
         uses.add(form.formatted(who, where.file(), where.line()));
@@ -78,12 +72,12 @@ public final class PatternSet {
         listedAsAcl |= !asMap;
     }
 
-    /** Null for the few patterns that are written in an ACL. */
+    /** Returns the lookup cache, or null for inline patterns, which are few. */
     @Nullable PatternCache cache() {
         return cache;
     }
 
-    /** Looks a pattern up, once, if it names a host: manual 7.1.6. */
+    /** Resolves a pattern that is a host name, once (manual section 7.1.6). */
     public synchronized void resolve(String pattern, SampleResources hosts) {
         Matcher name = HOST.matcher(pattern);
         String address =
@@ -95,12 +89,12 @@ public final class PatternSet {
         }
     }
 
-    /** The pattern with the address in place of a name that was resolved. */
+    /** Returns the pattern with a resolved host name replaced by its address. */
     synchronized String networkOf(String pattern) {
         return networks.getOrDefault(pattern, pattern);
     }
 
-    /** Whether the file has been read, as two columns or as one. */
+    /** Returns true if the file was read as two columns, false if as one, and null if it has not been read. */
     synchronized @Nullable Boolean readAsMap() {
         return map;
     }
@@ -110,12 +104,7 @@ public final class PatternSet {
         entries.forEach(shown()::add);
     }
 
-    /**
-     * The patterns as this method sees them; the same view for all that ask alike.
-     *
-     * @param output what a map gives, null for an ACL
-     * @throws BadPatternException when an entry is no such pattern, with its line
-     */
+    /** Returns the view for a matching method. Callers with equal arguments share one view. @param output the output type of a map, or null for an ACL @throws BadPatternException if an entry is invalid for the method; it carries the entry's line */
     public synchronized PatternView view(
             MatchMethod method, boolean ignoreCase, @Nullable SampleType output)
             throws BadPatternException {
@@ -130,23 +119,18 @@ public final class PatternSet {
         return view;
     }
 
-    /** Whether the pattern is there. */
+    /** Returns whether the current version contains the pattern. */
     public synchronized boolean contains(String pattern) {
         return !shown().of(pattern).isEmpty();
     }
 
-    /**
-     * Adds a pattern; one that is there already stays the one that is found.
-     *
-     * @param value null in a list of patterns alone
-     * @throws BadPatternException when a method cannot use it; then nothing has changed
-     */
+    /** Adds a pattern. If it is a duplicate, lookups still find the earlier entry. @param value null in a plain pattern list @throws BadPatternException if a view rejects the pattern; the set is then unchanged */
     public synchronized void add(String pattern, @Nullable String value)
             throws BadPatternException {
         add(current, pattern, value);
     }
 
-    /** As {@link #add(String, String)}, to a version that {@link #prepare} has made. */
+    /** Like {@link #add(String, String)}, but adds to a version created by {@link #prepare}. */
     public synchronized void add(int version, String pattern, @Nullable String value)
             throws BadPatternException {
         PatternEntries entries = versions.computeIfAbsent(version, _ -> new PatternEntries());
@@ -164,19 +148,14 @@ public final class PatternSet {
         }
     }
 
-    /**
-     * Gives all entries of the pattern another value, in prepared versions too.
-     *
-     * @return whether there is any
-     * @throws BadPatternException when the value is of the wrong type; then nothing has changed
-     */
+    /** Sets the value of all entries with this pattern, including those in prepared versions. @return whether any entry exists @throws BadPatternException if the value has the wrong type; the set is then unchanged */
     public synchronized boolean set(String pattern, String value) throws BadPatternException {
         return set(
                 versions.values().stream().flatMap(each -> each.of(pattern).stream()).toList(),
                 value);
     }
 
-    /** As {@link #set(String, String)}, for the one entry of {@link PatternEntry#number}. */
+    /** Like {@link #set(String, String)}, for the entry with the given {@link PatternEntry#number}. */
     public synchronized boolean set(long number, String value) throws BadPatternException {
         return set(shown().numbered(number), value);
     }
@@ -192,7 +171,7 @@ public final class PatternSet {
         return !entries.isEmpty();
     }
 
-    /** Takes all entries of the pattern out, of prepared versions too; false when there is none. */
+    /** Removes all entries with this pattern, including those in prepared versions. Returns false if there are none. */
     public synchronized boolean remove(String pattern) {
         boolean prepared = false;
         for (PatternEntries entries : versions.tailMap(current, false).values()) {
@@ -210,7 +189,7 @@ public final class PatternSet {
         return true;
     }
 
-    /** Takes the one entry of {@link PatternEntry#number} out; false when there is none. */
+    /** Removes the entry with the given {@link PatternEntry#number}. Returns false if there is none. */
     public synchronized boolean remove(long number) {
         List<PatternEntry> found = shown().numbered(number);
         found.forEach(shown()::remove);
@@ -220,24 +199,24 @@ public final class PatternSet {
         return !found.isEmpty();
     }
 
-    /** The version that is looked up. */
+    /** Returns the version that lookups use. */
     public synchronized int currentVersion() {
         return current;
     }
 
-    /** The last version made. */
+    /** Returns the most recently created version. */
     public synchronized int newestVersion() {
         return newest;
     }
 
-    /** Begins an empty version beside the current one, and gives its number. */
+    /** Creates an empty version alongside the current one and returns its number. */
     public synchronized int prepare() {
         newest++;
         versions.put(newest, new PatternEntries());
         return newest;
     }
 
-    /** Makes a prepared version the current one; older ones go. False when there is none such. */
+    /** Makes a prepared version current and discards older ones. Returns false if there is no such version. */
     public synchronized boolean commit(int version) {
         if (version <= current || version > newest) {
             return false;
@@ -249,7 +228,7 @@ public final class PatternSet {
         return true;
     }
 
-    /** Empties a version. */
+    /** Removes all entries of a version. */
     public synchronized void clear(int version) {
         if (version == current) {
             versions.put(version, new PatternEntries());
@@ -259,18 +238,18 @@ public final class PatternSet {
         }
     }
 
-    /** The entries of a version in the order they came; none when there is no such version. */
+    /** Returns a version's entries in insertion order, or an empty list if the version does not exist. */
     public synchronized List<PatternEntry> entries(int version) {
         PatternEntries entries = versions.get(version);
         return entries == null ? List.of() : entries.all();
     }
 
-    /** Whether it holds what a set of a former configuration has held all along. */
+    /** Returns whether a set of the previous configuration was never edited and has the same content as this one. */
     public boolean isSameAs(PatternSet former) {
         return !former.isEdited() && content().equals(former.content());
     }
 
-    /** What was added so far is the configuration's, and no edit. */
+    /** Marks the current content as loaded from the configuration rather than edited at run time. */
     public synchronized void loaded() {
         edited = false;
     }
@@ -285,7 +264,7 @@ public final class PatternSet {
                 .toList();
     }
 
-    /** How many entries all versions have. */
+    /** Returns the total number of entries in all versions. */
     public synchronized int size() {
         return versions.values().stream().mapToInt(PatternEntries::size).sum();
     }

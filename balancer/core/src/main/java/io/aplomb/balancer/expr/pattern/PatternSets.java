@@ -10,10 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All pattern sets of a configuration. Filled while it is read, by one thread; then only asked, by
- * any.
- */
+/** Registry of all pattern sets of a configuration. One thread fills it during parsing; afterwards any thread may read it. */
 public final class PatternSets {
 
     private final SampleResources files;
@@ -23,24 +20,22 @@ public final class PatternSets {
     private final List<PatternSet> used = new ArrayList<>();
     private final Map<Integer, PatternSet> numbersGiven = new TreeMap<>();
 
-    /** Sets whose files come from there. */
+    /** Creates a registry that reads pattern files from {@code files}. */
     public PatternSets(SampleResources files) {
         this.files = files;
     }
 
-    /**
-     * The set of a file for a rule that changes it; it stays empty unless an ACL or map uses it.
-     */
+    /** Returns a file's set, for a rule that modifies it. The file is not loaded unless an ACL or map uses it. */
     public PatternSet named(String file) {
         return named.computeIfAbsent(file, name -> new PatternSet(name, cache));
     }
 
-    /** How many outcomes of slow look-ups in files are remembered. */
+    /** Sets the number of entries in the cache of linear searches in pattern files. */
     public void cacheSize(int entries) {
         cache.resize(entries);
     }
 
-    /** Those that {@code jwt_verify} has read, by file: variables may name them too. Any thread. */
+    /** Returns the public keys loaded by {@code jwt_verify}, by file name, so that variables can also refer to them. The map is thread-safe. */
     public Map<String, PublicKey> publicKeys() {
         return publicKeys;
     }
@@ -49,16 +44,12 @@ public final class PatternSets {
         return files;
     }
 
-    /** The set of a file for a map converter, or null when the file cannot be read. */
+    /** Returns a file's set for a map converter, or null if the file cannot be read. */
     public @Nullable PatternSet ofMap(String file, SourcePosition user) throws BadPatternException {
         return read(file, true, user, "map");
     }
 
-    /**
-     * The set of a file for an ACL, or null when the file cannot be read.
-     *
-     * @param twoColumns whether values follow the patterns: flag {@code -M}
-     */
+    /** Returns a file's set for an ACL, or null if the file cannot be read. @param twoColumns whether values follow the patterns (flag {@code -M}) */
     public @Nullable PatternSet ofAcl(String file, boolean twoColumns, SourcePosition user)
             throws BadPatternException {
         return read(file, twoColumns, user, "acl");
@@ -85,11 +76,7 @@ public final class PatternSets {
         return set;
     }
 
-    /**
-     * The set of the patterns written in an ACL.
-     *
-     * @param number that of {@code -u}, or -1
-     */
+    /** Creates the set for an ACL's inline patterns. @param number the ID given with {@code -u}, or -1 */
     public PatternSet written(String criterion, int number, SourcePosition user) {
         PatternSet set = new PatternSet(null, null);
         set.usedBy("acl '" + criterion.split("[(,]", 2)[0] + "'", user, false);
@@ -100,12 +87,12 @@ public final class PatternSets {
         return set;
     }
 
-    /** The sets that map converters use. */
+    /** Returns the sets that map converters use. */
     public List<PatternSet> maps() {
         return named.values().stream().filter(PatternSet::isMap).toList();
     }
 
-    /** The sets in use by their numbers: that of {@code -u}, else the next free one from 0. */
+    /** Returns the sets in use by ID: the one given with {@code -u}, otherwise the next free one from 0. */
     public Map<Integer, PatternSet> numbered() {
         Map<Integer, PatternSet> all = new TreeMap<>(numbersGiven);
         int next = 0;

@@ -5,10 +5,7 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The patterns of a set as one matching method sees them, arranged to be found fast. Any thread may
- * ask while the set changes.
- */
+/** Index of a pattern set for one matching method. Any thread may search it while the set changes. */
 public final class PatternView {
 
     private final PatternSet set;
@@ -18,12 +15,10 @@ public final class PatternView {
     private final @Nullable SampleType output;
     private volatile PatternIndex<PatternEntry> index;
 
-    /** Replaced after each change, which makes the cache forget. */
+    /** Replaced after each change to invalidate cached results. */
     private volatile Object revision = new Object();
 
-    /**
-     * @param output what the values must be, null when they do not count
-     */
+    /** Creates an empty view. @param output the required type of the values, or null if values are ignored */
     PatternView(
             PatternSet set, MatchMethod method, boolean ignoreCase, @Nullable SampleType output) {
         this.set = set;
@@ -38,47 +33,43 @@ public final class PatternView {
         this.index = PatternIndex.of(method, ignoreCase);
     }
 
-    /** An entry and how its regular expression was found in the text. */
+    /** An entry and the match of its regular expression. */
     public record RegexHit(PatternEntry entry, Matcher matcher) {}
 
-    /** Whose patterns it shows. */
+    /** Returns the underlying set. */
     public PatternSet set() {
         return set;
     }
 
-    /** How samples are compared. */
+    /** Returns the matching method. */
     public MatchMethod method() {
         return method;
     }
 
-    /** Whether the letters' case does not count. */
+    /** Returns whether matching is case-insensitive. */
     public boolean ignoresCase() {
         return ignoreCase;
     }
 
-    /** The type of the values of a map; null for an ACL. */
+    /** Returns the type of a map's values, or null for an ACL. */
     public @Nullable SampleType output() {
         return output;
     }
 
-    /** Whether HAProxy looks such patterns up in a tree, not one after the other. */
+    /** Returns whether HAProxy would store these patterns in a tree rather than a list. */
     public boolean isTree() {
         boolean text = method == MatchMethod.STR || method == MatchMethod.BEG;
         return method == MatchMethod.IP || (text && !ignoreCase);
     }
 
-    /**
-     * The entry whose pattern matches, or null: see {@link PatternIndex#find}.
-     *
-     * @param value already of the type the method compares
-     */
+    /** Returns the matching entry, or null. See {@link PatternIndex#find}. @param value the sample, already cast to the type that the method compares */
     public @Nullable PatternEntry find(Value value) {
         return cache != null && value instanceof Value.TextValue(String text)
                 ? cache.find(revision, text, () -> index.find(value))
                 : index.find(value);
     }
 
-    /** As {@link #find}, for regular expressions; null for any other method. */
+    /** Like {@link #find}, but also returns the regex match. Returns null for other matching methods. */
     public @Nullable RegexHit search(String text) {
         return index instanceof RegexIndex<PatternEntry> regexes
                 ? regexes.search(text, RegexHit::new)
@@ -102,14 +93,14 @@ public final class PatternView {
         }
     }
 
-    /** Whether it is gone; otherwise all has to be arranged anew. */
+    /** Removes a pattern. Returns false if the view must be rebuilt instead. */
     boolean remove(String pattern) {
         boolean gone = index.remove(resolved(pattern));
         revision = new Object();
         return gone;
     }
 
-    /** Shows these entries and no others. */
+    /** Replaces the index with one that contains exactly these entries. */
     void arrange(Iterable<PatternEntry> entries) throws BadPatternException {
         PatternIndex<PatternEntry> fresh = PatternIndex.of(method, ignoreCase);
         for (PatternEntry entry : entries) {

@@ -5,15 +5,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Integers and ranges {@code low:high} or {@code low-high}, either end open: manual section 7.1.2.
- */
+/** Index of integers and of ranges written {@code low:high} or {@code low-high}, where either bound may be omitted (manual section 7.1.2). */
 public final class RangeIndex<T> implements PatternIndex<T> {
 
     public enum Measure {
         NUMBER,
         LENGTH,
-        /** {@code 3.1}, major times 65536 plus minor. */
+        /** A version such as {@code 3.1}, encoded as major * 65536 + minor. */
         VERSION
     }
 
@@ -45,7 +43,7 @@ public final class RangeIndex<T> implements PatternIndex<T> {
                 meaning);
     }
 
-    /** The range that an operator and its number stand for: {@code 5:} for {@code ge 5}. */
+    /** Converts an operator and its operand to a range, for example {@code ge 5} to {@code 5:}. */
     public static String range(IntegerOperator operator, String pattern, Measure measure)
             throws BadPatternException {
         long number = number(pattern, pattern, measure);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Regular expressions, tried in the order given: manual section 7.1.4. */
+/** Index of regular expressions, tried in insertion order (manual section 7.1.4). */
 final class RegexIndex<T> implements PatternIndex<T> {
 
     private record Entry<T>(String source, Pattern regex, T meaning) {}
@@ -45,7 +45,7 @@ final class RegexIndex<T> implements PatternIndex<T> {
         return null;
     }
 
-    /** What the first expression found in the text makes of its meaning and the match. */
+    /** Applies the function to the payload and match of the first expression that matches. Returns null if none does. */
     <R> @Nullable R search(String text, BiFunction<T, Matcher, R> use) {
         GrowingList.Shown<Entry<T>> now = entries.shown();
         for (int i = 0; i < now.size(); i++) {

@@ -3,16 +3,16 @@ package io.aplomb.balancer.expr.pattern;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Files that expressions name (pattern lists, maps). This module reads none itself. */
+/** Provider of the files that expressions refer to (pattern lists and maps). This module does no file I/O itself. */
 public interface SampleResources {
 
-    /** Gives no file: for expressions that stand alone. */
+    /** Provider without any files, for standalone expressions. */
     SampleResources NONE = _ -> null;
 
-    /** The lines of the file, without line ends; null when it cannot be read. */
+    /** Returns the file's lines without terminators, or null if it cannot be read. */
     @Nullable List<String> lines(String path);
 
-    /** The IPv4 address of a host that an ACL names, or null when none is known. */
+    /** Returns the IPv4 address of a host named in an ACL, or null if it cannot be resolved. */
     default @Nullable String address(String host) {
         return null;
     }

@@ -10,9 +10,7 @@ import io.aplomb.base.net.IpAddress;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * HAProxy's cast matrix: what becomes what, implicitly, between a fetch, converters and a match.
- */
+/** HAProxy's cast matrix: the implicit conversions between a fetch, converters and a match. */
 final class Casts {
 
     private Casts() {}
@@ -46,7 +44,7 @@ final class Casts {
         };
     }
 
-    /** The leading signed decimal number of a text, 0 when it has none; it saturates at 64 bits. */
+    /** Returns the signed decimal number at the start of the text, or 0 if there is none. Saturates at 64 bits. */
     static long leadingInteger(String text) {
         int at = 0;
         boolean negative = false;
@@ -60,7 +58,7 @@ final class Casts {
             if (digit < 0 || digit > 9) {
                 break;
             }
-            // The value is kept negative: it has room for the smallest long.
+            // Accumulate negatively so that Long.MIN_VALUE fits.
             if (value < (Long.MIN_VALUE + digit) / 10) {
                 return negative ? Long.MIN_VALUE : Long.MAX_VALUE;
             }
@@ -101,7 +99,7 @@ final class Casts {
         };
     }
 
-    /** As in HAProxy, what follows an IPv4 address is passed over, and IPv6 has no brackets. */
+    /** Parses an address as HAProxy does: ignores text after an IPv4 address and rejects brackets around an IPv6 address. */
     private static @Nullable IpAddress address(String text) {
         int end = 0;
         while (end < text.length() && "0123456789.".indexOf(text.charAt(end)) >= 0) {
@@ -134,7 +132,7 @@ final class Casts {
         };
     }
 
-    /** Octets are text up to the first NUL, as C strings are. */
+    /** Converts bytes to text up to the first NUL, like a C string. */
     private static String untilNul(byte[] octets) {
         int length = 0;
         while (length < octets.length && octets[length] != 0) {

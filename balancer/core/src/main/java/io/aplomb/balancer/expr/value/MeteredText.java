@@ -1,21 +1,15 @@
 package io.aplomb.balancer.expr.value;
 
-/**
- * A text that can be read only so often: PCRE's match limit, which java.util.regex lacks. For one
- * search on one thread.
- */
+/** Character sequence that limits the number of reads, to emulate PCRE's match limit, which java.util.regex lacks. Use one instance per search. Not thread-safe. */
 final class MeteredText implements CharSequence {
 
     /** PCRE's default limit. */
     private static final long BASE_READS = 10_000_000;
 
-    /**
-     * Times the square of the length. An ordinary expression may run to the end and back from each
-     * place, and padding must not get a request past it.
-     */
+    /** Additional reads allowed, multiplied by the square of the length. An ordinary expression may scan to the end and back from every position, and a client must not be able to bypass it by padding the request. */
     private static final long QUADRATIC_READS = 2;
 
-    /** The reads are used up. */
+    /** Signals that the read limit has been reached. */
     static final class ExhaustedException extends RuntimeException {
         ExhaustedException() {
             super(null, null, false, false);

@@ -3,12 +3,12 @@ package io.aplomb.balancer.expr.value;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Text of octets to and from octets: one char below 256 each. */
+/** Conversions between byte arrays and byte strings, which hold one char below 256 per byte. */
 public final class Octets {
 
     private Octets() {}
 
-    /** The octets of a text; a text with wider characters is taken as its UTF-8 octets. */
+    /** Returns the bytes of a byte string. Text that contains wider characters is encoded as UTF-8. */
     public static byte[] of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > 0xFF) {
@@ -18,22 +18,22 @@ public final class Octets {
         return text.getBytes(ISO_8859_1);
     }
 
-    /** One char per octet. */
+    /** Returns the bytes as a byte string. */
     public static String text(byte[] octets) {
         return new String(octets, ISO_8859_1);
     }
 
-    /** One char per octet, of a part of the array. */
+    /** Returns a range of the array as a byte string. */
     public static String text(byte[] octets, int offset, int length) {
         return new String(octets, offset, length, ISO_8859_1);
     }
 
-    /** Unicode text, as Java has it from the system, as the text of its UTF-8 octets. */
+    /** Encodes Unicode text as UTF-8 and returns the result as a byte string. */
     public static String encodeUtf8(String unicode) {
         return text(unicode.getBytes(UTF_8));
     }
 
-    /** The reverse, for the system; a text that is not octets of UTF-8 stays as it is. */
+    /** Decodes a UTF-8 byte string to Unicode text. Returns the input unchanged if it is not valid UTF-8. */
     public static String decodeUtf8(String octets) {
         String unicode = new String(octets.getBytes(ISO_8859_1), UTF_8);
         return encodeUtf8(unicode).equals(octets) ? unicode : octets;

@@ -7,11 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/**
- * Rewrites an expression of PCRE (pcre2pattern(3)) where java.util.regex would refuse it or, worse,
- * read it otherwise. Recursion, conditionals and verbs stay as they are, and so are refused. For
- * one expression on one thread.
- */
+/** Translator from PCRE syntax (pcre2pattern(3)) to java.util.regex, for constructs that Java would reject or interpret differently. Recursion, conditionals and verbs are not translated, so Java rejects them. Use one instance per expression. Not thread-safe. */
 final class PcreSyntax {
     private static final Pattern COMMENT = Pattern.compile("\\(\\?#[^)]*\\)");
     private static final Pattern CAPTURE = Pattern.compile("\\((?:\\?(?:P?<|')(\\w+)[>']|(?!\\?))");
@@ -28,11 +24,11 @@ final class PcreSyntax {
             Pattern.compile("\\\\x(\\p{XDigit}?+)(?![{\\p{XDigit}])");
     private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\^?)(\\w+):]");
 
-    /** A character, or an escape that both dialects read alike. */
+    /** A character, or an escape that means the same in both dialects. */
     private static final Pattern PLAIN =
             Pattern.compile("(?s)\\\\(?:Q.*?(?:\\\\E|\\z)|[xpP]\\{[^}]*}|c?.)|.");
 
-    /** Below it, a backslash and a number are never an octal code. */
+    /** A backslash followed by a smaller number is always a back reference, never an octal code. */
     private static final int FIRST_AMBIGUOUS_REFERENCE = 10;
 
     private final String regex;
@@ -45,7 +41,7 @@ final class PcreSyntax {
     private boolean ungreedy;
     private boolean needsLabels;
 
-    /** What is restored at the end of a group or, in {@code (?|}, of each of its branches. */
+    /** State to restore at the end of a group or, in {@code (?|}, at the end of each branch. */
     private final class Group {
         private final boolean wasUngreedy = ungreedy;
         private final int capturesBefore = captures;
@@ -63,7 +59,7 @@ final class PcreSyntax {
         this.token = PLAIN.matcher(regex);
     }
 
-    /** The same expression for java.util.regex; its groups are read by {@link RegexGroups}. */
+    /** Translates an expression for java.util.regex. Use {@link RegexGroups} to read the groups of a match. */
     static String translate(String regex) {
         PcreSyntax plain = new PcreSyntax(regex, false);
         String translated = plain.whole();
@@ -122,7 +118,7 @@ final class PcreSyntax {
         out.append(text);
     }
 
-    /** Java allows no underscore. */
+    /** Encodes underscores, which Java does not allow in group names. */
     private static String name(String given) {
         return given.replace("_", "U5f");
     }
@@ -171,7 +167,7 @@ final class PcreSyntax {
         }
     }
 
-    /** {@code U} makes quantifiers lazy; to Java it means Unicode. */
+    /** Handles inline options. In PCRE, {@code U} makes quantifiers lazy; in Java, it means Unicode. */
     private void options(String set, String unset, String end) {
         if (end.equals(":")) {
             open.push(new Group(false));
@@ -218,7 +214,8 @@ final class PcreSyntax {
         } else if (take("\\b")) {
             out.append("\\x08");
         } else if ("[& #".indexOf(regex.charAt(at)) >= 0) {
-            // Java nests and intersects classes, and with (?x) has blanks and comments in them.
+            // Java nests and intersects classes, and with (?x) allows whitespace and comments in
+            // them.
             literal();
         } else {
             character();

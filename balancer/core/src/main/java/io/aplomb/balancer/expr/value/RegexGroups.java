@@ -4,16 +4,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 
-/**
- * The groups of a match as PCRE numbers them. With {@code \K} or {@code (?|} Java counts otherwise;
- * then {@link PcreSyntax} has put PCRE's number into the name of each group, 0 for a {@code \K}.
- */
+/** Access to the groups of a match by their PCRE numbers. Java numbers groups differently in expressions with {@code \K} or {@code (?|}. For those, {@link PcreSyntax} encodes the PCRE number in each group's name, with 0 for a {@code \K}. */
 public final class RegexGroups {
     private static final String LABEL = "PcreGroupNo";
 
     private RegexGroups() {}
 
-    /** What a group matched, 0 being the whole; empty if it took no part or does not exist. */
+    /** Returns the text of a group, where 0 is the whole match. Returns an empty string if the group did not match or does not exist. */
     public static String text(Matcher match, int number) {
         if (number == 0) {
             return match.group().substring(start(match) - match.start());
@@ -24,12 +21,12 @@ public final class RegexGroups {
                 : Objects.requireNonNullElse(match.group(group), "");
     }
 
-    /** Where the match begins. */
+    /** Returns the start offset of the match, taking {@code \K} into account. */
     public static int start(Matcher match) {
         return Math.clamp(match.start(last(match, 0)), match.start(), match.end());
     }
 
-    /** The name of the group of that number at an offset of the expression. */
+    /** Returns the Java name for the group with this PCRE number at this offset of the expression. */
     static String label(int number, int offset) {
         return prefix(number) + offset;
     }
@@ -43,7 +40,7 @@ public final class RegexGroups {
         return !names.isEmpty() && names.keySet().iterator().next().startsWith(LABEL);
     }
 
-    /** Of Java's groups with that label, the one that matched last; 0 for none. */
+    /** Returns the Java group with this PCRE number that matched last, or 0 if none did. */
     private static int last(Matcher match, int number) {
         int found = 0;
         int foundAt = -1;

@@ -2,15 +2,12 @@ package io.aplomb.balancer.expr.value;
 
 import java.util.regex.Matcher;
 
-/**
- * The right-hand side of a {@code replace-} action or of {@code regsub}: {@code \0} to {@code \9}
- * are the groups.
- */
+/** Expansion of the replacement string of a {@code replace-} action or of {@code regsub}, in which {@code \0} to {@code \9} refer to groups. */
 public final class Replacement {
 
     private Replacement() {}
 
-    /** The text with its references filled in; a group that took no part is empty. */
+    /** Returns the template with its references expanded. A group that did not match expands to nothing. */
     public static String expand(Matcher matcher, String template) {
         if (template.indexOf('\\') < 0) {
             return template;

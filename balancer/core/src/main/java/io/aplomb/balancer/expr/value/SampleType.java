@@ -1,8 +1,8 @@
 package io.aplomb.balancer.expr.value;
 
-/** Types a sample may have: HAProxy manual section 7.3, with the names it uses inside. */
+/** Type of a sample (HAProxy manual, section 7.3), under HAProxy's internal name. */
 public enum SampleType {
-    /** Decided by the sample itself, each time. */
+    /** Known only at run time. */
     ANY("any"),
     BOOL("bool"),
     /** Signed 64-bit integer. */
@@ -22,12 +22,12 @@ public enum SampleType {
         this.label = label;
     }
 
-    /** The word HAProxy prints for this type. */
+    /** Returns the name that HAProxy prints for this type. */
     public String label() {
         return label;
     }
 
-    /** Whether a value of this type may be turned into the other one at all (it may still fail). */
+    /** Returns whether a cast to the given type exists. The cast may still fail for a particular value. */
     public boolean castsTo(SampleType wanted) {
         return Casts.possible(this, wanted);
     }

@@ -5,26 +5,23 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One sample. Immutable. Text is a string of octets: every char is below 256 (ISO-8859-1), as what
- * travels on the wire has no other encoding.
- */
+/** One sample. Text is a byte string: every char is below 256 (ISO-8859-1), because wire data has no declared encoding. Immutable. */
 public sealed interface Value {
 
-    /** The type, never ANY nor ADDR. */
+    /** Returns the type, which is never ANY or ADDR. */
     SampleType type();
 
-    /** This value as another type, by HAProxy's casts; null when that cannot be. */
+    /** Casts this value by HAProxy's rules. Returns null if the cast fails. */
     default @Nullable Value castTo(SampleType wanted) {
         return Casts.cast(this, wanted);
     }
 
-    /** This value as text by HAProxy's casts, or null when it has no text form. */
+    /** Casts this value to text. Returns null if the cast fails. */
     default @Nullable String asText() {
         return castTo(SampleType.STR) instanceof TextValue(String text) ? text : null;
     }
 
-    /** This value as an integer by HAProxy's casts, or null when it has none. */
+    /** Casts this value to an integer. Returns null if the cast fails. */
     default @Nullable Long asInteger() {
         return switch (castTo(SampleType.SINT)) {
             case IntValue(long number) -> number;
@@ -33,37 +30,37 @@ public sealed interface Value {
         };
     }
 
-    /** The two booleans are shared: take them from {@link #of(boolean)}. */
+    /** Returns one of the two shared boolean values. */
     static BoolValue of(boolean truth) {
         return truth ? BoolValue.TRUE : BoolValue.FALSE;
     }
 
-    /** An integer. */
+    /** Returns an integer value. */
     static IntValue of(long number) {
         return new IntValue(number);
     }
 
-    /** Text. */
+    /** Returns a text value. */
     static TextValue of(String text) {
         return new TextValue(text);
     }
 
-    /** An address. */
+    /** Returns an address value. */
     static IpValue of(IpAddress address) {
         return new IpValue(address);
     }
 
-    /** Octets. The array must not change afterwards. */
+    /** Returns a binary value. The caller must not modify the array afterwards. */
     static BinaryValue of(byte[] octets) {
         return new BinaryValue(octets);
     }
 
-    /** The text as a value, or null for null: for facts that may be absent. */
+    /** Returns a text value, or null if the text is null. */
     static @Nullable Value ofNullable(@Nullable String text) {
         return text == null ? null : new TextValue(text);
     }
 
-    /** A truth. */
+    /** A boolean. */
     record BoolValue(boolean truth) implements Value {
         public static final BoolValue TRUE = new BoolValue(true);
         public static final BoolValue FALSE = new BoolValue(false);
@@ -90,7 +87,7 @@ public sealed interface Value {
         }
     }
 
-    /** Text, one octet a char. */
+    /** Text, with one char per byte. */
     record TextValue(String text) implements Value {
         @Override
         public SampleType type() {
@@ -98,9 +95,10 @@ public sealed interface Value {
         }
     }
 
-    /** Octets; equal when they are the same octets. The array is not copied: leave it alone. */
+    /** Binary data, compared by content. The array is not copied and must not be modified. */
     @SuppressWarnings(
-            "ArrayRecordComponent") // equality is defined below; copying would cost per request
+            // equality is defined below; a copy would add cost to every request
+            "ArrayRecordComponent")
     record BinaryValue(byte[] octets) implements Value {
         @Override
         public SampleType type() {
@@ -123,7 +121,7 @@ public sealed interface Value {
         }
     }
 
-    /** An HTTP method, as it stands in the request. */
+    /** An HTTP method, as written in the request. */
     record MethodValue(String method) implements Value {
         @Override
         public SampleType type() {

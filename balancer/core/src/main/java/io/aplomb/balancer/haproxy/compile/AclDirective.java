@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-/** {@code acl NAME CRITERION ...} (manual 7.1). */
+/** Handler for {@code acl NAME CRITERION ...} (manual 7.1). */
 final class AclDirective {
 
     private final Load load;

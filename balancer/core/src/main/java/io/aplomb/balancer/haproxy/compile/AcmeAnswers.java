@@ -13,11 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The rule by which every HTTP frontend answers an authority that asks for a token (RFC 8555
- * section 8.3): the one that HAProxy's manual has people write. It is the first of all, so that no
- * redirect or password stands before it, and only answers for tokens that are awaited.
- */
+/** Adds the rule that answers ACME HTTP-01 challenges (RFC 8555 section 8.3) to every HTTP frontend. HAProxy's manual has operators write this rule by hand. It runs first, so that no redirect or authentication blocks it, and matches only pending tokens. */
 final class AcmeAnswers {
 
     private AcmeAnswers() {}

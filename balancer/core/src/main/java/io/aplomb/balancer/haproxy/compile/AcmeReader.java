@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code acme} sections (manual of 3.2, 12.8). */
+/** Reader for {@code acme} sections (HAProxy 3.2 manual, section 12.8). */
 final class AcmeReader {
 
-    /** The map of a section that names none. */
+    /** The map used if a section names none. */
     private static final String DEFAULT_MAP = "virt@acme";
 
     private static final String DEFAULT_CURVE = "P-384";
@@ -32,7 +32,7 @@ final class AcmeReader {
         this.directives = directives;
         registry.on("directory", AcmeReader::directory);
         registry.on("account-key", (line, draft) -> draft.accountKey = line.text("a file"));
-        registry.on("contact", (line, draft) -> draft.contact = line.text("an address for mail"));
+        registry.on("contact", (line, draft) -> draft.contact = line.text("an email address"));
         registry.on("challenge", AcmeReader::challenge);
         registry.on(
                 "keytype",
@@ -64,7 +64,7 @@ final class AcmeReader {
                     .error(
                             at.position(),
                             at.width(),
-                            "'%s' does not say who gives certificates out"
+                            "'%s' has no 'directory'"
                                     .formatted(section.label()),
                             "add: directory https://acme-v02.api.letsencrypt.org/directory");
             return;
@@ -88,7 +88,7 @@ final class AcmeReader {
         if (!isHttpsUrl(word.text())) {
             throw line.error(
                     word,
-                    "'%s' is no URL of an ACME directory".formatted(word.text()),
+                    "'%s' is not a valid ACME directory URL".formatted(word.text()),
                     "write: https://acme-v02.api.letsencrypt.org/directory");
         }
         draft.directory = URI.create(word.text());
@@ -111,12 +111,12 @@ final class AcmeReader {
                     default ->
                             throw line.error(
                                     kind,
-                                    "only the challenges http-01 and tls-alpn-01 are met",
+                                    "only the challenges http-01 and tls-alpn-01 are supported",
                                     "http-01 needs a frontend on port 80, tls-alpn-01 one with ssl on 443");
                 };
     }
 
-    /** A section being read; HAProxy's defaults at first. */
+    /** Mutable state of a section, initialized to HAProxy's defaults. */
     private static final class Draft {
         private @Nullable URI directory;
         private @Nullable String accountKey;

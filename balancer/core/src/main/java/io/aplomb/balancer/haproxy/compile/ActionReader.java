@@ -2,11 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.base.config.Refusal;
 
-/**
- * Reads one action of a rule, up to its condition.
- *
- * @param <A> the kind of action
- */
+/** Parser for one action of a rule, up to its condition. @param <A> the action type */
 @FunctionalInterface
 interface ActionReader<A> {
 

@@ -9,11 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The actions of a rule set and who reads them.
- *
- * @param <A> the kind of action
- */
+/** Registry of the actions of a rule set and their parsers. @param <A> the action type */
 final class ActionTable<A> {
 
     private final String keyword;
@@ -30,11 +26,7 @@ final class ActionTable<A> {
         return this;
     }
 
-    /**
-     * Actions whose names end with a number, which the reader gets as its argument.
-     *
-     * @param listed how many there are unless the configuration asks for more
-     */
+    /** Registers actions whose names end in a number, which the reader receives as its argument. @param listed the number of such actions by default; the configuration may enable more */
     ActionTable<A> onNumbered(String prefix, int listed, ActionReader<? extends A> reader) {
         Check.state(numbered.put(prefix, reader) == null, prefix);
         for (int number = 0; number < listed; number++) {
@@ -43,7 +35,7 @@ final class ActionTable<A> {
         return this;
     }
 
-    /** The other table reads this action as this one does. */
+    /** Registers this table's reader for an action in another table. */
     void share(String action, ActionTable<A> other) {
         other.on(action, Check.present(readers.get(action), action));
     }
@@ -54,7 +46,7 @@ final class ActionTable<A> {
         return all;
     }
 
-    /** Reads the next word as an action with its arguments, up to the condition. */
+    /** Parses the next token as an action with its arguments, up to the condition. */
     A read(Line line, ProxyDraft proxy, UsePoint point) throws Refusal {
         Word word = line.take("an action");
         String text = word.text();

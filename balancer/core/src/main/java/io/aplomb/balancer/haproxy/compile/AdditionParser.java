@@ -36,10 +36,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads additions with the drafts that a load has left, which it never changes. Each call has
- * diagnostics of its own.
- */
+/** Parser for runtime additions, based on the drafts of a completed load, which it does not modify. Each call collects its own diagnostics. */
 final class AdditionParser implements RuntimeParser {
     private static final SourcePosition COMMAND = SourcePosition.ofFile("CLI");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]*");
@@ -149,7 +146,7 @@ final class AdditionParser implements RuntimeParser {
                 .anyMatch(use -> fullName(use).equals(backend + "/" + server));
     }
 
-    /** A server's name alone means the one of the section it is written in. */
+    /** Qualifies a bare server name with the section in which it appears. */
     private synchronized String fullName(Expressions.Use use) {
         String name = use.reference().name();
         SourcePosition at = use.at().position();
@@ -186,7 +183,8 @@ final class AdditionParser implements RuntimeParser {
                                     target,
                                     expressions.expression(line, UsePoint.CONFIGURATION),
                                     null);
-            // Even a warning: the sample needs a connection, and there is none.
+            // Treat a warning as an error too: it means that the sample needs a connection, and
+            // there is none.
             if (!load.diagnostics().isEmpty()) {
                 throw new RefusedChangeException(told(load.diagnostics().all().getFirst()));
             }
@@ -270,7 +268,7 @@ final class AdditionParser implements RuntimeParser {
         return CommandWording.of(error);
     }
 
-    /** A certificate may be in memory only ({@code new ssl cert}): who loads it knows. */
+    /** Resolver that assumes every file exists, because a certificate may exist only in memory ({@code new ssl cert}). The certificate loader performs the real check. */
     private record AssumedFiles(FileResolver files) implements FileResolver {
         @Override
         public FileResolver.Kind kind(String path) {

@@ -18,10 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses of lines, as far as they can be listened on or connected to. */
+/** Parsing of the addresses that lines listen on or connect to, rejecting unsupported kinds. */
 final class Addresses {
 
-    /** Sockets one {@code bind} line may open by a port range: all dynamic ports of RFC 6335. */
+    /** Maximum size of a {@code bind} port range: the number of dynamic ports in RFC 6335. */
     private static final int MAX_RANGE_PORTS = 16_384;
 
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
@@ -34,7 +34,7 @@ final class Addresses {
         return line.value(expanded(line, word), text -> AddressParser.parse(text, rules));
     }
 
-    /** In an address, variables need no double quotes: manual, section 4.2, "bind" and "server". */
+    /** Expands environment variables, which need no double quotes in an address (manual 4.2, "bind" and "server"). */
     private static Word expanded(Line line, Word word) {
         Map<String, String> environment = line.environment();
         if (environment == null) {
@@ -47,7 +47,7 @@ final class Addresses {
             if (!environment.containsKey(name)) {
                 line.advice(
                         word,
-                        "the variable '%s' is not set: the address goes without".formatted(name),
+                        "the variable '%s' is not set and expands to nothing".formatted(name),
                         "set it, or give a default: \"${%s-VALUE}\"".formatted(name));
             }
             String value = Octets.encodeUtf8(environment.getOrDefault(name, ""));
@@ -57,13 +57,13 @@ final class Addresses {
                 variable.appendTail(text).toString(), word.quoted(), word.position(), word.width());
     }
 
-    /** An address to connect to, for checks, agents and sources. */
+    /** Parses the address of a check, agent or source. */
     static EndpointSpec plain(Line line, Word word) throws Refusal {
         Address address = parse(line, word, AddressParser.PLAIN);
         return usable(line, word, address).endpoint();
     }
 
-    /** A host's address as the system knows it now; a name without one stays a name. */
+    /** Resolves a host name with the system resolver. Returns the endpoint unchanged if that fails. */
     static EndpointSpec resolved(Load load, EndpointSpec endpoint) {
         if (endpoint instanceof EndpointSpec.Host(String name, int port)) {
             String address = load.paths().address(name);
@@ -74,25 +74,25 @@ final class Addresses {
         return endpoint;
     }
 
-    /** A peer's address. */
+    /** Parses a peer's address. */
     static EndpointSpec peer(Line line, Word word) throws Refusal {
         Address address = parse(line, word, AddressParser.PEER);
         return usable(line, word, address).endpoint();
     }
 
-    /** The address of a {@code log} line. */
+    /** Parses the address of a {@code log} line. */
     static Address log(Line line, Word word) throws Refusal {
         Address address = parse(line, word, AddressParser.LOG);
         return usable(line, word, address);
     }
 
-    /** The address of a {@code server} line, where the port may be missing or relative. */
+    /** Parses the address of a {@code server} line, whose port may be missing or relative. */
     static Address server(Line line, Word word) throws Refusal {
         Address address = parse(line, withoutPath(line, word), AddressParser.SERVER);
         return usable(line, word, address);
     }
 
-    /** HAProxy 2.6 reads the digits of a port, and passes over a path behind them. */
+    /** Removes a path after the port, with a warning. HAProxy 2.6 reads the port's digits and ignores the rest. */
     private static Word withoutPath(Line line, Word word) {
         Matcher parts = WITH_PATH.matcher(word.text());
         if (!parts.matches()) {
@@ -105,7 +105,7 @@ final class Addresses {
         return new Word(parts.group(1), word.quoted(), word.position(), word.width());
     }
 
-    /** All addresses of a {@code bind} line: a list, each with a port or a range of them. */
+    /** Parses the addresses of a {@code bind} line: a list in which each has a port or a port range. */
     static List<EndpointSpec> listening(Line line, Word word, @Nullable String unixPrefix)
             throws Refusal {
         return listening(line, word, AddressParser.BIND, unixPrefix);

@@ -37,12 +37,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns checked drafts into the immutable model. */
+/** Builder that converts validated drafts into the immutable model. */
 final class Assembler {
 
     private final Load load;
 
-    /** Tables in which stick rules remember servers. */
+    /** Tables in which stick rules store servers. */
     private final Set<String> serverTables = new HashSet<>();
 
     Assembler(Load load) {
@@ -55,7 +55,7 @@ final class Assembler {
         drafts.forEach(draft -> taken.add(draft.id));
         drafts.forEach(draft -> noteServerTables(draft.backend.stickRules));
         List<Proxy> proxies = new ArrayList<>();
-        // The runtime sockets are a frontend to HAProxy, and have the first number.
+        // In HAProxy, the runtime sockets form a frontend, which takes the first ID.
         int next = load.global().statsSockets.isEmpty() ? 1 : 2;
         for (ProxyDraft draft : drafts) {
             if (draft.id == 0) {
@@ -81,7 +81,7 @@ final class Assembler {
                 parser);
     }
 
-    /** Manual 2.3: programs find the runtime sockets by {@code HAPROXY_CLI}. */
+    /** Adds {@code HAPROXY_CLI}, through which programs find the runtime sockets (manual 2.3). */
     private Map<String, String> withSockets(Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         if (!load.global().statsSockets.isEmpty()) {
@@ -124,10 +124,7 @@ final class Assembler {
         return all;
     }
 
-    /**
-     * The first number from there on which nobody has yet. As in HAProxy, a line with its own
-     * {@code id} uses one up too.
-     */
+    /** Reserves and returns the first free ID at or after {@code from}. As in HAProxy, a line with an explicit {@code id} also consumes a number. */
     private static int free(Set<Integer> taken, int from) {
         int number = from;
         while (!taken.add(number)) {
@@ -163,7 +160,8 @@ final class Assembler {
 
     private RuleSets rules(ProxyDraft draft) {
         if (draft.disabled) {
-            // A frontend can still choose it, and must get 503, not what a rule would answer.
+            // A frontend can still select a disabled backend, and must then get a 503 rather than
+            // a rule's response.
             return new RulesDraft().build();
         }
         if (load.global().rejectsPrivilegedPorts && draft.hasFrontend()) {
@@ -222,7 +220,7 @@ final class Assembler {
         return binds;
     }
 
-    /** A ring decides itself what its lines look like. */
+    /** Applies each ring's own format and length limit to the targets that name it. */
     private List<LogTarget> inRings(List<LogTarget> targets) {
         return targets.stream().map(this::inRing).toList();
     }
@@ -325,7 +323,7 @@ final class Assembler {
                 backend.hold);
     }
 
-    /** Manual 4.2 "load-server-state-from-file". */
+    /** Returns the server state file (manual 4.2 "load-server-state-from-file"). */
     private @Nullable String serverStateFile(ProxyDraft draft) {
         String file =
                 switch (draft.backend.serverStateOrigin) {
@@ -338,7 +336,7 @@ final class Assembler {
         return file == null || base == null || file.startsWith("/") ? file : base + "/" + file;
     }
 
-    /** An idle connection holds a worker of an application: whoever comes next has to use it. */
+    /** Returns the reuse policy. FastCGI defaults to {@code always}, because an idle connection occupies an application worker. */
     private static HttpReuse reuse(BackendDraft backend) {
         HttpReuse usual = backend.fastCgiApp == null ? HttpReuse.SAFE : HttpReuse.ALWAYS;
         return backend.httpReuse == null ? usual : backend.httpReuse;
@@ -362,7 +360,7 @@ final class Assembler {
     private List<Server> servers(BackendDraft backend) {
         ServerDraft onlyTarget = backend.onlyTarget();
         if (onlyTarget != null) {
-            // At 0 a server keeps those clients that are bound to it.
+            // With weight 0, a server still serves the clients that stick to it.
             backend.servers.forEach(server -> server.weight = 0);
             backend.servers.add(onlyTarget);
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Servers and how connections to them are made and reused (manual 4.2). */
+/** Handlers for the directives that declare servers and control their connections (manual 4.2). */
 final class BackendDirectives {
 
     private static final List<String> RETRY_WORDS =
@@ -38,7 +38,7 @@ final class BackendDirectives {
                     "503",
                     "504");
 
-    /** What {@code all-retryable-errors} stands for (manual 4.2 "retry-on"). */
+    /** The conditions included in {@code all-retryable-errors} (manual 4.2 "retry-on"). */
     private static final Set<RetryCondition> ALL_RETRYABLE =
             EnumSet.of(
                     RetryCondition.CONN_FAILURE,
@@ -51,7 +51,7 @@ final class BackendDirectives {
                     RetryCondition.RESPONSE_503,
                     RetryCondition.RESPONSE_504);
 
-    /** Servers one {@code server-template} line may make. */
+    /** Maximum number of servers per {@code server-template} line. */
     private static final int MAX_TEMPLATE_SERVERS = 4_096;
 
     private final ServerParameters parameters;
@@ -95,12 +95,13 @@ final class BackendDirectives {
     private void server(Line line, ProxyDraft proxy) throws Refusal {
         ServerDraft server = readServer(line, proxy.backend.defaultServer);
         List<ServerDraft> servers = proxy.backend.servers;
-        // HAProxy lets an id tell namesakes apart. Here reloads and commands go by the name.
+        // HAProxy allows duplicate names with distinct IDs, but here reloads and commands identify
+        // servers by name.
         if (servers.stream().anyMatch(other -> other.idForced && other.name.equals(server.name))) {
             String name = server.name + "-" + (server.idForced ? server.id : servers.size() + 1);
             line.warning(
                     line.words().get(1),
-                    "server '%s' is there twice: this one is called '%s'"
+                    "duplicate server '%s': this one is renamed to '%s'"
                             .formatted(server.name, name),
                     "give it another name");
             server.name = name;
@@ -108,7 +109,7 @@ final class BackendDirectives {
         servers.add(server);
     }
 
-    /** Name, address and parameters. */
+    /** Parses a server's name, address and parameters. */
     ServerDraft readServer(Line line, ServerDraft defaults) throws Refusal {
         Word name = line.take("a name");
         Word address = line.take("an address such as 192.168.1.10:80");
@@ -163,7 +164,7 @@ final class BackendDirectives {
             server.usesClientPort = model.usesClientPort;
             server.portOffset = model.portOffset;
             proxy.backend.servers.add(server);
-            // An id is that of the first server alone.
+            // An explicit ID applies only to the first server.
             model.id = 0;
             model.idForced = false;
         }

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a section being read says about its servers; HAProxy 2.6's defaults at first. */
+/** Mutable backend settings of a section being parsed, initialized to the defaults of HAProxy 2.6. */
 final class BackendDraft {
 
-    /** {@code retries} when nothing is said (manual 4.2 "retries"). */
+    /** Default for {@code retries} (manual 4.2 "retries"). */
     private static final int DEFAULT_RETRIES = 3;
 
     Balance balance = new Balance.RoundRobin();
@@ -44,7 +44,7 @@ final class BackendDraft {
     Resilience.@Nullable Budget budget;
     int fullConn;
 
-    /** Null until a line speaks of it. */
+    /** Null unless set explicitly. */
     @Nullable HttpReuse httpReuse;
 
     @Nullable String serverStateName;
@@ -54,18 +54,18 @@ final class BackendDraft {
 
     @Nullable ServersFile serversFile;
 
-    /** What {@code default-server} had said when {@code servers-file} came. */
+    /** The {@code default-server} settings at the {@code servers-file} line. */
     ServerDraft defaultOfFile = new ServerDraft();
 
-    /** The word that names the {@code fcgi-app} section. */
+    /** The token that names the {@code fcgi-app} section. */
     @Nullable Word fastCgiApp;
 
-    /** Where requests go that no cookie sends elsewhere; null when servers are balanced. */
+    /** The target of requests that no cookie routes elsewhere; null if servers are load-balanced. */
     @Nullable ServerDraft dispatch;
 
     boolean transparent;
 
-    /** Then {@code dispatch} and {@code option transparent} have no effect. */
+    /** Whether {@code balance} is set, which disables {@code dispatch} and {@code option transparent}. */
     boolean balanceGiven;
 
     @Nullable Holding hold;
@@ -73,7 +73,7 @@ final class BackendDraft {
     SocketDraft sockets = new SocketDraft();
     ServerDraft defaultServer = new ServerDraft();
 
-    /** The one server that gets what is not bound to another, or null. */
+    /** Returns the single target of all requests that do not stick to a server, or null. */
     @Nullable ServerDraft onlyTarget() {
         if (balanceGiven) {
             return null;
@@ -87,7 +87,7 @@ final class BackendDraft {
                 : new Resilience(ejection, breaker, budget);
     }
 
-    /** What a section inherits; servers, stick lines and server choices are its own. */
+    /** Returns the settings that a section inherits. Servers, stick rules and server selection rules are not inherited. */
     BackendDraft copy() {
         BackendDraft copy = new BackendDraft();
         copy.balance = balance;
@@ -116,7 +116,7 @@ final class BackendDraft {
         return copy;
     }
 
-    /** Its servers get no checks, and no way to a server is left: no rule would guard it. */
+    /** Disables the servers and their checks, and removes every other route to a server, because no rule would protect it. */
     void disable() {
         servers.forEach(server -> server.disabled = true);
         persistRules.clear();

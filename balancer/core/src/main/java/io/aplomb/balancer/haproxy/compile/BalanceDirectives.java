@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code balance}, {@code hash-type}, {@code hash-balance-factor} (manual 4.2). */
+/** Handlers for {@code balance}, {@code hash-type} and {@code hash-balance-factor} (manual 4.2). */
 final class BalanceDirectives {
 
     private static final List<String> ALGORITHMS =
@@ -169,7 +169,8 @@ final class BalanceDirectives {
     private static void hashType(Line line, ProxyDraft proxy) throws Refusal {
         String method = line.oneOf("hash method", METHODS.keySet());
         HashType.Function function = HashType.Function.SDBM;
-        // Without a function it is what it was before there was a choice.
+        // Without an explicit function, keep the behaviour from before the function was
+        // configurable.
         boolean avalanche = method.equals("consistent") && !line.hasNext();
         if (line.hasNext() && !line.peek().equals("avalanche")) {
             String name =

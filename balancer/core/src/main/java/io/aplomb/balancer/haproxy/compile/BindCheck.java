@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** No two sections may listen on the same socket. */
+/** Check that no two sections listen on the same socket. */
 final class BindCheck {
 
     private final List<ProxyDraft> proxies;
@@ -33,7 +33,7 @@ final class BindCheck {
         proxies.forEach(this::ownServers);
     }
 
-    /** A server at an address that this program listens on itself is a circle or a clash. */
+    /** Reports servers at an address that this process listens on, which means a loop or an address conflict. */
     private void ownServers(ProxyDraft proxy) {
         if (!proxy.hasBackend()) {
             return;
@@ -53,7 +53,8 @@ final class BindCheck {
                                         server.name,
                                         own.proxy().section.label(),
                                         own.bind().position()),
-                        "traffic would come back here, or the address is another machine's");
+                        "traffic would loop back to this proxy, unless the address belongs to"
+ + " another machine");
             }
         }
     }
@@ -62,7 +63,8 @@ final class BindCheck {
         String device = bind.networkInterface == null ? "" : "%" + bind.networkInterface;
         Taken before = taken.putIfAbsent(endpoint.text() + device, new Taken(proxy, bind));
         if (before != null) {
-            // The kernel spreads connections over both sockets, so HAProxy starts as well.
+            // Only a warning: HAProxy also starts, and the kernel distributes connections over
+            // both sockets.
             findings.warning(
                     bind.addressAt,
                     "'%s' is already listened on by '%s' at %s"
@@ -70,7 +72,7 @@ final class BindCheck {
                                     endpoint.text(),
                                     before.proxy().section.label(),
                                     before.bind().position()),
-                    "connections would be shared out at random: remove one of the lines");
+                    "connections would be distributed at random: remove one of the lines");
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code bind} line being read; one line may open several sockets. */
+/** Mutable state of a {@code bind} line being parsed. One line may open several sockets. */
 final class BindDraft {
 
     final Word addressAt;
@@ -63,7 +63,7 @@ final class BindDraft {
         return build(endpoint, number, global, new FrontendDraft());
     }
 
-    /** With what the line takes from its frontend. */
+    /** Builds the listener for one endpoint, with the settings inherited from the frontend. */
     Bind build(EndpointSpec endpoint, int number, GlobalDraft global, FrontendDraft frontend) {
         return new Bind(
                 number,

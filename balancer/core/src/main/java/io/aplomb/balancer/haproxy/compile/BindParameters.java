@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** {@code bind} lines with their parameters (manual 4.2 "bind" and 5.1). */
+/** Parser for {@code bind} lines and their parameters (manual 4.2 "bind" and 5.1). */
 final class BindParameters {
 
     private static final int MAX_CONNECTIONS = 10_000_000;
@@ -38,14 +38,14 @@ final class BindParameters {
         return bind;
     }
 
-    /** The addresses alone. */
+    /** Creates a draft from the addresses alone. */
     BindDraft started(Line line, Word address) throws Refusal {
         List<EndpointSpec> endpoints =
                 Addresses.listening(line, address, load.global().unixBindPrefix);
         return new BindDraft(address, endpoints, load.global());
     }
 
-    /** The same for UDP. */
+    /** Creates a draft from UDP addresses. */
     BindDraft ofDatagrams(Line line, Word address) throws Refusal {
         return new BindDraft(
                 address,

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The TLS parameters of a {@code bind} line (manual 5.1). */
+/** Handlers for the TLS parameters of a {@code bind} line (manual 5.1). */
 final class BindTlsParameters {
 
     private final Load load;
@@ -117,15 +117,13 @@ final class BindTlsParameters {
         if (!text.matches("[0-9]{1,3}(,[0-9]{1,3})*+")) {
             throw line.error(
                     line.last(),
-                    "'%s' is no list of verification errors".formatted(text),
+                    "'%s' is not a list of verification errors".formatted(text),
                     "write 'all' or OpenSSL's numbers, such as 10,23 for expired and revoked");
         }
         return Arrays.stream(text.split(",")).map(Integer::valueOf).toList();
     }
 
-    /**
-     * A file, a directory, a bundle, a name of a {@code crt-store}, or what an authority will give.
-     */
+    /** Parses the argument of {@code crt}: a file, a directory, a bundle, a {@code crt-store} name or a certificate that ACME will provide. */
     private List<String> certificates(Line line) throws Refusal {
         String base = load.global().crtBase;
         String stored = load.shared().storedCertificates.get(line.peek());

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code cache} sections (manual 6.2.1). */
+/** Reader for {@code cache} sections (manual 6.2.1). */
 final class CacheReader {
 
     private static final int MAX_MEGABYTES = 4095;
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
 
-    /** Unless it is given, the largest object is this part of the cache. */
+    /** The default maximum object size is the cache size divided by this. */
     private static final int OBJECT_DIVISOR = 256;
 
     private final Load load;
@@ -47,7 +47,7 @@ final class CacheReader {
                         draft.variants = line.integer("a number of entries", 1, Integer.MAX_VALUE));
     }
 
-    /** Takes the name of a cache, which has to exist. */
+    /** Consumes the name of a cache, which must exist. */
     static String name(Line line, Load load) throws Refusal {
         Word name = line.take("the name of a cache section");
         Set<String> known = load.shared().caches.keySet();
@@ -96,7 +96,7 @@ final class CacheReader {
         directives.unique(section, load.shared().caches.put(section.name(), cache) != null);
     }
 
-    /** HAProxy passes over a unit; that is harmless for "s" alone. */
+    /** Parses seconds. HAProxy ignores any unit, which is harmless only for "s", so only that is accepted. */
     private static int seconds(Line line) throws Refusal {
         return line.value(
                 line.take("a number of seconds"),

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of {@code global} that say which files belong to a certificate, being read. */
+/** Mutable state of the {@code global} directives that locate a certificate's related files. */
 final class CertificateSearchDraft {
 
     private static final List<String> KINDS =

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code crt-store} sections, and {@code ssl-f-use} lines, which have the same words (manual of
- * 3.2, 12.7).
- */
+/** Reader for {@code crt-store} sections and for {@code ssl-f-use} lines, which take the same parameters (HAProxy 3.2 manual, section 12.7). */
 final class CertificateStoreReader {
 
     private final Load load;
@@ -38,12 +35,7 @@ final class CertificateStoreReader {
         }
     }
 
-    /**
-     * Reads {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}.
-     *
-     * @param store under which {@code crt} finds it: {@code @store/alias}
-     * @return the file
-     */
+    /** Parses {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}. @param store the prefix under which {@code crt} refers to it, as in {@code @store/alias} @return the file path */
     String certificate(Line line, @Nullable String base, String store) throws Refusal {
         Word file = null;
         Word alias = null;
@@ -59,9 +51,9 @@ final class CertificateStoreReader {
                 default ->
                         throw line.error(
                                 word,
-                                "'%s' is not known here".formatted(word.text()),
-                                "crt, alias, acme and domains are; the key is in the certificate's"
-                                        + " file or beside it as FILE.key");
+                                "unsupported parameter '%s'".formatted(word.text()),
+                                "expected crt, alias, acme or domains; put the key in the"
+ + " certificate's file or next to it as FILE.key");
             }
         }
         if (file == null) {
@@ -88,7 +80,7 @@ final class CertificateStoreReader {
             throw line.unknown(authority, "acme section", load.shared().acme.keySet());
         }
         if (domains == null) {
-            throw line.error(authority, "'acme' needs the names to ask for", "add: domains NAME");
+            throw line.error(authority, "'acme' needs a list of domains", "add: domains NAME");
         }
         List<String> names =
                 new ArrayList<>(
@@ -99,13 +91,13 @@ final class CertificateStoreReader {
         if (names.isEmpty() || names.stream().anyMatch(name -> name.startsWith("*"))) {
             throw line.error(
                     domains,
-                    "the challenge http-01 proves names one by one, no wildcards",
+                    "the challenge http-01 validates individual names, not wildcards",
                     "write: domains www.example.org,example.org");
         }
         return new AcmeCertificate(path, known, names, line.position());
     }
 
-    /** A section being read. */
+    /** Mutable state of a section. */
     private static final class Draft {
         private final String name;
         private @Nullable String base;

@@ -10,21 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a section being read says about checking its servers. {@code http-check} and {@code
- * tcp-check} rules are kept apart, as only those of the chosen kind count; rules of the section
- * itself replace inherited ones (manual 4.2 "http-check", "tcp-check").
- */
+/** Mutable health check settings of a section being parsed. {@code http-check} and {@code tcp-check} rules are stored separately, because only those of the selected kind apply. A section's own rules replace inherited ones (manual 4.2 "http-check", "tcp-check"). */
 final class CheckDraft {
 
-    /** An HTTP server is well with these (manual 4.2 "option httpchk"). */
+    /** The statuses that indicate a healthy HTTP server (manual 4.2 "option httpchk"). */
     private static final CheckStep.Expectation.Range SUCCESS = new Expectation.Range(200, 399);
 
     HealthCheck.Kind kind = HealthCheck.Kind.CONNECT;
     final List<CheckStep> httpSteps = new ArrayList<>();
     final List<CheckStep> tcpSteps = new ArrayList<>();
 
-    /** Steps of {@code option redis-check} and kin; null for other kinds. */
+    /** Steps of a built-in check such as {@code option redis-check}; null for other kinds. */
     @Nullable List<CheckStep> protocolSteps;
 
     /** The program of {@code option external-check}, and its {@code PATH}. */
@@ -32,23 +28,23 @@ final class CheckDraft {
 
     String commandPath = "";
 
-    /** What {@code option httpchk} sends, until an {@code http-check send} adds to it. */
+    /** The request of {@code option httpchk}, which an {@code http-check send} may extend. */
     HttpRequest request = HttpRequest.DEFAULT;
 
-    /** What the first {@code http-check send} gives, and where it stands among the steps. */
+    /** The request of the first {@code http-check send}, and its index among the steps. */
     private @Nullable HttpRequest firstSend;
 
     private int firstSendIndex;
     boolean httpInherited;
 
-    /** The request is that of the defaults' {@code option httpchk}. */
+    /** Whether the request comes from {@code option httpchk} in the defaults section. */
     boolean requestInherited;
 
     boolean tcpInherited;
     boolean disableOn404;
     boolean sendState;
 
-    /** The parts of a check's request; null parts are left to the option or its defaults. */
+    /** Parts of a check request. Null parts fall back to the option or its defaults. */
     record HttpRequest(
             @Nullable String method,
             @Nullable LogFormat uri,
@@ -62,7 +58,7 @@ final class CheckDraft {
             fields = List.copyOf(fields);
         }
 
-        /** The parts given here, those of the other where none is. */
+        /** Returns this request with its missing parts taken from the other one. */
         HttpRequest over(HttpRequest other) {
             return new HttpRequest(
                     method == null ? other.method : method,
@@ -102,7 +98,7 @@ final class CheckDraft {
         return copy;
     }
 
-    /** The {@code http-check} rules of this very section. */
+    /** Returns the section's own {@code http-check} rules, discarding inherited ones. */
     List<CheckStep> ownHttpSteps() {
         if (httpInherited) {
             httpInherited = false;
@@ -112,7 +108,7 @@ final class CheckDraft {
         return httpSteps;
     }
 
-    /** The {@code tcp-check} rules of this very section. */
+    /** Returns the section's own {@code tcp-check} rules, discarding inherited ones. */
     List<CheckStep> ownTcpSteps() {
         if (tcpInherited) {
             tcpInherited = false;
@@ -121,24 +117,24 @@ final class CheckDraft {
         return tcpSteps;
     }
 
-    /** {@code option httpchk}: of it and the first {@code http-check send} the later one counts. */
+    /** Applies {@code option httpchk}. Between it and the first {@code http-check send}, the later line wins. */
     void option(HttpRequest given) {
         kind = HealthCheck.Kind.HTTP;
         protocolSteps = null;
         request = given;
         requestInherited = false;
-        // The rules of the defaults belong to their own option line.
+        // Inherited rules belong to the option line in the defaults section, so discard them.
         var _ = ownHttpSteps();
         if (firstSend != null) {
             firstSend = given.over(firstSend);
         }
     }
 
-    /** An {@code http-check send}: the first one completes what the option says. */
+    /** Adds an {@code http-check send}. The first one is merged with the option's request. */
     void send(HttpRequest given, @Nullable String comment) {
         List<CheckStep> steps = ownHttpSteps();
         if (requestInherited) {
-            // Seen in HAProxy 2.6: a section's own rules know nothing of an inherited option line.
+            // Observed in HAProxy 2.6: a section's own rules ignore an inherited option line.
             requestInherited = false;
             request = HttpRequest.DEFAULT;
         }
@@ -149,7 +145,7 @@ final class CheckDraft {
         steps.add(given.step(comment));
     }
 
-    /** Whether a rule says {@code connect proto fcgi}. */
+    /** Returns whether a rule specifies {@code connect proto fcgi}. */
     boolean connectsToApplication() {
         return httpSteps.stream()
                 .anyMatch(
@@ -158,7 +154,7 @@ final class CheckDraft {
                                         && connect.protocol() == Server.Protocol.FAST_CGI);
     }
 
-    /** Whether a rule says {@code connect ssl}. */
+    /** Returns whether a rule specifies {@code connect ssl}. */
     boolean connectsWithTls() {
         return (kind == HealthCheck.Kind.HTTP ? httpSteps : tcpSteps)
                 .stream()
@@ -166,17 +162,13 @@ final class CheckDraft {
                                 step -> step instanceof CheckStep.Connect connect && connect.tls());
     }
 
-    /** Whether the rules open their connections themselves. */
+    /** Returns whether the rules include an explicit connect step. */
     boolean hasConnectStep() {
         List<CheckStep> steps = kind == HealthCheck.Kind.HTTP ? httpSteps : tcpSteps;
         return steps.stream().anyMatch(CheckStep.Connect.class::isInstance);
     }
 
-    /**
-     * The finished check.
-     *
-     * @param listener what a program is told of the section, null when it listens nowhere
-     */
+    /** Builds the check. @param listener the listening address passed to an external check program, or null if the section has none */
     HealthCheck build(boolean logTransitions, @Nullable EndpointSpec listener) {
         List<CheckStep> steps =
                 switch (kind) {
@@ -194,7 +186,7 @@ final class CheckDraft {
                 run == null ? null : new HealthCheck.Program(run, commandPath, listener));
     }
 
-    /** The rules with the request and the expectation that HAProxy takes when none is given. */
+    /** Returns the HTTP rules, adding HAProxy's default request and expectation where they are missing. */
     private List<CheckStep> completeHttp() {
         List<CheckStep> steps = new ArrayList<>(httpSteps);
         HttpRequest given = firstSend;
@@ -206,7 +198,7 @@ final class CheckDraft {
             while (at < steps.size() && !(steps.get(at) instanceof CheckStep.Expect)) {
                 at++;
             }
-            // A comment stays in front of the expectation that it is about.
+            // Keep a comment directly before the expectation that it describes.
             boolean commented = at > 0 && steps.get(at - 1) instanceof CheckStep.Comment;
             steps.add(commented ? at - 1 : at, request.step(null));
         }

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code http-check expect} and {@code tcp-check expect} (manual 4.2). */
+/** Parser for {@code http-check expect} and {@code tcp-check expect} (manual 4.2). */
 final class CheckExpectation {
 
     private static final List<String> OK = List.of("L7OK", "L7OKC", "L6OK", "L4OK");
@@ -48,7 +48,7 @@ final class CheckExpectation {
         this.rules = new CheckRules(load);
     }
 
-    /** Reads one line's rule; for one line only. */
+    /** Parses the rule. An instance can parse only one line. */
     CheckStep.Expect read(Line line) throws Refusal {
         while (line.hasNext()) {
             parameter(line, line.take("a parameter"));

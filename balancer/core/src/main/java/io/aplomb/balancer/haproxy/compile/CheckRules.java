@@ -14,7 +14,7 @@ import io.aplomb.base.config.Word;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The rules that {@code http-check} and {@code tcp-check} have in common (manual 4.2). */
+/** Parsers for the rules that {@code http-check} and {@code tcp-check} share (manual 4.2). */
 final class CheckRules {
 
     private static final int MAX_PORT = 65_535;
@@ -39,7 +39,7 @@ final class CheckRules {
         this.load = load;
     }
 
-    /** {@code connect [default] [port P] [addr A] ...}. */
+    /** Parses {@code connect [default] [port P] [addr A] ...}. */
     CheckStep.Connect connect(Line line) throws Refusal {
         String comment = null;
         EndpointSpec address = null;
@@ -102,10 +102,7 @@ final class CheckRules {
         };
     }
 
-    /**
-     * {@code set-var(check.x) EXPR}, {@code set-var-fmt(check.x) FORMAT} and {@code
-     * unset-var(check.x)}.
-     */
+    /** Parses {@code set-var(check.x) EXPR}, {@code set-var-fmt(check.x) FORMAT} or {@code unset-var(check.x)}. */
     CheckStep variable(Line line, String action) throws Refusal {
         Word word = line.take("an action");
         int open = word.text().indexOf('(');
@@ -133,7 +130,7 @@ final class CheckRules {
         return load.expressions().data(line, UsePoint.HEALTH_CHECK);
     }
 
-    /** The bytes that hexadecimal digits stand for. */
+    /** Decodes hexadecimal digits. */
     static Bytes hexadecimal(Line line, Word word) throws Refusal {
         String text = word.text();
         if (text.isEmpty() || text.length() % 2 != 0 || !text.matches("[0-9A-Fa-f]*")) {

@@ -3,12 +3,10 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.base.Diagnostic;
 import java.util.List;
 
-/**
- * Mistakes in {@code add server} and {@code set var}, in the words that scripts know from HAProxy.
- */
+/** Translates errors of {@code add server} and {@code set var} into the HAProxy messages that scripts expect. */
 final class CommandWording {
 
-    /** An expression for a whole message of ours with its advice, and its replacement. */
+    /** A regular expression for a complete Aplomb message including its suggestion, and the replacement. */
     private record Phrase(String ours, String theirs) {}
 
     private static final List<Phrase> PHRASES =

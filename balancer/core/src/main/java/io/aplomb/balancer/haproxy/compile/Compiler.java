@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One load: reads the sections into drafts, checks them together, builds the model. Sections that
- * others refer to by name are read first, so that their place in the file does not matter.
- */
+/** Compiler for one configuration load: parses the sections into drafts, validates them together and builds the model. Sections that others refer to by name are parsed first, so that their order in the file does not matter. */
 final class Compiler {
 
     private final Diagnostics diagnostics;
@@ -48,7 +45,7 @@ final class Compiler {
         this.directives = new Directives(load);
     }
 
-    /** Lets addresses name these variables. */
+    /** Sets the environment variables that addresses may use. */
     Compiler in(Map<String, String> environment) {
         load.global().environment = environment;
         return this;

@@ -5,7 +5,7 @@ import io.aplomb.base.config.Refusal;
 import java.util.Arrays;
 import java.util.List;
 
-/** {@code compression}, {@code filter compression} and their limits (manual 3.2, 4.2, 9.2). */
+/** Handlers for {@code compression}, {@code filter compression} and the compression limits (manual 3.2, 4.2, 9.2). */
 final class CompressionDirectives {
 
     private static final int BYTES_PER_KB = 1_024;
@@ -74,7 +74,7 @@ final class CompressionDirectives {
         draft(proxy).offload = true;
     }
 
-    /** {@code filter compression}. */
+    /** Handles {@code filter compression}. */
     static void filter(Line line, ProxyDraft proxy) throws Refusal {
         CompressionDraft compression = draft(proxy);
         if (compression.isFilter) {

@@ -5,17 +5,17 @@ import io.aplomb.balancer.model.Compression.Algorithm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a section being read says of compression; several lines add up. */
+/** Mutable compression settings of a section being parsed. Multiple lines accumulate. */
 final class CompressionDraft {
 
     private final List<Algorithm> algorithms = new ArrayList<>();
     private final List<String> types = new ArrayList<>();
     boolean offload;
 
-    /** {@code filter compression} was there. */
+    /** Whether the section has a {@code filter compression} line. */
     boolean isFilter;
 
-    /** What a section takes over from its defaults. */
+    /** Returns the settings that a section inherits from its defaults. */
     CompressionDraft inherited() {
         CompressionDraft copy = new CompressionDraft();
         copy.algorithms.addAll(algorithms);
@@ -23,7 +23,7 @@ final class CompressionDraft {
         return copy;
     }
 
-    /** HAProxy prefers those named last: it matters for "*" and between the two deflates. */
+    /** Adds an algorithm with the highest preference. HAProxy prefers those named last, which matters for "*" and between the two deflate variants. */
     void prefer(Algorithm algorithm) {
         algorithms.addFirst(algorithm);
     }

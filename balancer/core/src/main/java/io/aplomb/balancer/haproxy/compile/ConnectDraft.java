@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.ConnectOptions;
 import io.aplomb.balancer.model.EndpointSpec;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@code server} line says about how connections to it are made. */
+/** Mutable connection options of a {@code server} line being parsed. */
 final class ConnectDraft {
 
     ConnectOptions.@Nullable Source source;

@@ -7,7 +7,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code cookie NAME ...} and {@code dynamic-cookie-key} (manual 4.2). */
+/** Parser for {@code cookie NAME ...} and {@code dynamic-cookie-key} (manual 4.2). */
 final class CookieDirective {
 
     private static final List<String> WORDS =
@@ -54,7 +54,8 @@ final class CookieDirective {
                     } else {
                         CookieDirective read = new CookieDirective();
                         if (proxy.backend.cookie != null) {
-                            // All else starts anew, but in HAProxy the attributes add up.
+                            // A new line resets all other settings, but HAProxy accumulates the
+                            // attributes.
                             read.attributes.addAll(proxy.backend.cookie.attributes());
                         }
                         proxy.backend.cookie = read.read(line);

@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that actions on counters and variables share (manual 4.2 "http-request track-sc"). */
+/** Argument parsers shared by the actions on counters and variables (manual 4.2 "http-request track-sc"). */
 final class CounterActions {
 
-    /** Without {@code tune.stick-counters}. */
+    /** Default for {@code tune.stick-counters}. */
     static final int USUAL_COUNTERS = 3;
 
     private static final int MAX_ARRAY_INDEX = 99;
@@ -40,7 +40,7 @@ final class CounterActions {
         return new Tracked(key, table.text());
     }
 
-    /** {@code 0} of {@code sc-inc-gpc0(0)} and of {@code track-sc0}. */
+    /** Parses the counter number, such as the {@code 0} in {@code sc-inc-gpc0(0)} or {@code track-sc0}. */
     int counter(Line line, RuleSite site) throws Refusal {
         return site.argument().isEmpty() ? 0 : counter(line, site.argument());
     }
@@ -52,13 +52,13 @@ final class CounterActions {
             throw line.error(
                     line.last(),
                     "'%s' is not a counter".formatted(text),
-                    "there are 0 to %d; 'tune.stick-counters NUMBER' in global makes more"
+                    "expected 0 to %d; raise the limit with 'tune.stick-counters NUMBER' in global"
                             .formatted(counters - 1));
         }
         return number;
     }
 
-    /** The two numbers of {@code sc-inc-gpc(INDEX,COUNTER)}. */
+    /** Parses the two numbers of {@code sc-inc-gpc(INDEX,COUNTER)}. */
     int[] indexAndCounter(Line line, RuleSite site) throws Refusal {
         String[] parts = site.argument().split(",", -1);
         if (parts.length != 2) {
@@ -78,7 +78,7 @@ final class CounterActions {
         return number;
     }
 
-    /** A tag: a number, or an expression that gives one. */
+    /** A tag value: a constant or an expression. */
     record Tag(@Nullable SampleExpression expression, long value) {}
 
     Tag tag(Line line, RuleSite site) throws Refusal {
@@ -90,23 +90,20 @@ final class CounterActions {
         return new Tag(load.expressions().expression(line, site.point()), 0);
     }
 
-    /** {@code sc-inc-gpc(INDEX,COUNTER)}. */
+    /** Parses {@code sc-inc-gpc(INDEX,COUNTER)}. */
     CounterChange increment(Line line, RuleSite site) throws Refusal {
         int[] place = indexAndCounter(line, site);
         return new CounterChange(place[1], place[0], false, null, 1);
     }
 
-    /** {@code sc-add-gpc(INDEX,COUNTER) NUMBER} and {@code sc-set-gpt(INDEX,COUNTER) NUMBER}. */
+    /** Parses {@code sc-add-gpc(INDEX,COUNTER) NUMBER} or {@code sc-set-gpt(INDEX,COUNTER) NUMBER}. */
     CounterChange change(Line line, RuleSite site, boolean ofTag) throws Refusal {
         int[] place = indexAndCounter(line, site);
         Tag number = tag(line, site);
         return new CounterChange(place[1], place[0], ofTag, number.expression(), number.value());
     }
 
-    /**
-     * The number after {@code set-tos} or {@code set-mark}: decimal, hexadecimal with {@code 0x},
-     * or an expression that gives one.
-     */
+    /** Parses the value of {@code set-tos} or {@code set-mark}: decimal, hexadecimal with {@code 0x}, or an expression. */
     PacketMark mark(Line line, RuleSite site, PacketMark.Kind kind) throws Refusal {
         String text = line.peek();
         long most = kind == PacketMark.Kind.TRAFFIC_CLASS ? 0xFF : 0xFFFF_FFFFL;
@@ -120,7 +117,7 @@ final class CounterActions {
                 return new PacketMark(kind, null, number);
             }
         } catch (NumberFormatException notANumber) {
-            // said below
+            // reported below
         }
         throw line.error(
                 word,
@@ -128,7 +125,7 @@ final class CounterActions {
                 "write it in decimal, or in hexadecimal such as 0x10");
     }
 
-    /** The variable in the parentheses of {@code set-var(txn.name)}. */
+    /** Parses the variable name in the parentheses of {@code set-var(txn.name)}. */
     static String variable(Line line, RuleSite site) throws Refusal {
         String name = site.argument().split(",", 2)[0].strip();
         Word at = line.last();
@@ -140,18 +137,18 @@ final class CounterActions {
                     "its name begins with proc. sess. txn. req. or res.");
         }
         if (variable.scope() == VariableScope.CHECK) {
-            throw line.error(at, "'%s' only lives in health checks".formatted(name));
+            throw line.error(at, "'%s' is only available in health checks".formatted(name));
         }
         return name;
     }
 
-    /** The same with its conditions: {@code set-var(txn.name,ifnotset)}. */
+    /** Parses a variable with its conditions, as in {@code set-var(txn.name,ifnotset)}. */
     static VariableTarget target(Line line, RuleSite site) throws Refusal {
         variable(line, site);
         return target(line, site.argument());
     }
 
-    /** Reads what stood in the parentheses of the word taken last, whatever the scope. */
+    /** Parses the parenthesized argument of the last token as a variable of any scope with its conditions. */
     static VariableTarget target(Line line, String argument) throws Refusal {
         String[] parts = argument.split(",", -1);
         VariableName name = VariableName.parse(parts[0].strip());

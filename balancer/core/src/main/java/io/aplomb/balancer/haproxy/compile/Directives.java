@@ -11,7 +11,7 @@ import io.aplomb.base.config.Status;
 import io.aplomb.base.config.Word;
 import java.util.stream.Collectors;
 
-/** All registries of one load, and the reading of one line by whoever knows it. */
+/** Directive registries of one load, and the dispatch of each line to its handler. */
 final class Directives {
 
     private final Load load;
@@ -115,7 +115,7 @@ final class Directives {
         return tcpRules;
     }
 
-    /** Reads one line; what is wrong with it goes to the diagnostics. */
+    /** Parses one line and reports its errors to the diagnostics. */
     <D> void read(Section section, Statement statement, Registry<D> registry, D draft) {
         Line line = new Line(statement, load.diagnostics()).in(load.global().environment);
         try {
@@ -134,7 +134,7 @@ final class Directives {
         }
     }
 
-    /** Says what an obsolete line is written like today, its arguments included. */
+    /** Warns about an obsolete directive and suggests its current form, including the arguments. */
     private static void warnIfObsolete(Scope scope, Line line) {
         KeywordTable.standard()
                 .match(scope, line.words())
@@ -162,7 +162,7 @@ final class Directives {
         }
     }
 
-    /** Complains when there was a section of that kind and name already. */
+    /** Reports an error if a section of the same kind and name already exists. */
     void unique(Section section, boolean twice) {
         if (twice) {
             Word at = section.nameWord() == null ? section.keyword() : section.nameWord();
@@ -170,7 +170,7 @@ final class Directives {
                     .error(
                             at.position(),
                             at.width(),
-                            "section '%s' is there twice".formatted(section.label()));
+                            "duplicate section '%s'".formatted(section.label()));
         }
     }
 }

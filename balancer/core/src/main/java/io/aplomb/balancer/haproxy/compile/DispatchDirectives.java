@@ -6,10 +6,7 @@ import io.aplomb.balancer.model.Server;
 import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 
-/**
- * {@code dispatch} and {@code option transparent} (manual 4.2): one address for all requests that
- * no cookie sends to a server. It is a server like others, with the name HAProxy logs for none.
- */
+/** Handlers for {@code dispatch} and {@code option transparent} (manual 4.2), which set one target for all requests that no cookie routes to a server. The target is modelled as a server with the name that HAProxy logs for no server. */
 final class DispatchDirectives {
 
     private DispatchDirectives() {}
@@ -40,7 +37,7 @@ final class DispatchDirectives {
         proxy.backend.transparent = !line.isModified();
     }
 
-    /** Where the client wanted to go, or a rule says. */
+    /** Returns a target that connects to the client's original destination, or to the one set by a rule. */
     static ServerDraft transparent() {
         ServerDraft server = named();
         server.endpoint = new EndpointSpec.Inet(null, 0);

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** {@code errorfile}, {@code errorloc} and {@code errorfiles} (manual 4.2 and 3.8). */
+/** Handlers for {@code errorfile}, {@code errorloc} and {@code errorfiles} (manual 4.2 and 3.8). */
 final class ErrorDirectives {
 
-    /** The statuses HAProxy may answer by itself (manual 3.8). */
+    /** The statuses that HAProxy can generate itself (manual 3.8). */
     static final Set<Integer> STATUSES =
             Set.of(
                     200, 400, 401, 403, 404, 405, 407, 408, 410, 413, 421, 422, 425, 429, 500, 501,
@@ -34,7 +34,7 @@ final class ErrorDirectives {
         registry.on("errorfiles", this::group);
     }
 
-    /** {@code errorfile CODE FILE}, here and in {@code http-errors} sections. */
+    /** Parses {@code errorfile CODE FILE} in a proxy or {@code http-errors} section. */
     void file(Line line, Map<Integer, ErrorReply> errors) throws Refusal {
         int status = status(line);
         Word path = line.take("a file with a whole HTTP response");
@@ -62,7 +62,7 @@ final class ErrorDirectives {
         return bytes;
     }
 
-    /** A status line or, for a silent close, nothing (manual 4.2 "errorfile"). */
+    /** Returns whether the data starts with a status line or is empty, which means a silent close (manual 4.2 "errorfile"). */
     private static boolean startsLikeAResponse(Bytes bytes) {
         return bytes.length() == 0
                 || Octets.text(bytes.toArray()).stripLeading().startsWith("HTTP/1.");
@@ -94,7 +94,7 @@ final class ErrorDirectives {
         }
     }
 
-    /** The replies of the group that a word names. */
+    /** Returns the responses of the named {@code http-errors} section. */
     Map<Integer, ErrorReply> group(Line line, Word name) throws Refusal {
         Map<Integer, ErrorReply> group = load.shared().httpErrors.get(name.text());
         if (group == null) {
@@ -109,7 +109,7 @@ final class ErrorDirectives {
         if (!STATUSES.contains(status)) {
             throw line.error(
                     word,
-                    "status '%s' is none the proxy answers by itself".formatted(word.text()),
+                    "status '%s' is not one that the proxy generates".formatted(word.text()),
                     "expected one of "
                             + String.join(
                                     " ",

@@ -35,7 +35,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compiles expressions, conditions and log formats, and remembers the names they use. */
+/** Compiler for expressions, conditions and log formats, which also records the names that they refer to. */
 final class Expressions {
 
     private final Diagnostics diagnostics;
@@ -52,13 +52,13 @@ final class Expressions {
         this.formats = new LogFormatParser(samples);
     }
 
-    /** A name that an expression or rule uses, for looking it up when all sections are read. */
+    /** A name used by an expression or rule, to be resolved after all sections are parsed. */
     record Use(Reference reference, Word at) {}
 
     /** A rule that uses the table of its own section. */
     record TableUse(ProxyDraft proxy, Word at) {}
 
-    /** The patterns and maps of all expressions read so far. */
+    /** Returns the pattern sets and maps of all expressions parsed so far. */
     PatternSets patterns() {
         return samples.patterns();
     }
@@ -79,7 +79,7 @@ final class Expressions {
         ownTables.add(new TableUse(proxy, at));
     }
 
-    /** The next word, and converters after blanks, as an expression that can be evaluated there. */
+    /** Parses the next token, plus any space-separated converters, as an expression evaluated at the given point. */
     SampleExpression expression(Line line, UsePoint point) throws Refusal {
         Word word = line.take("a sample expression");
         StringBuilder text = new StringBuilder(word.text());
@@ -89,7 +89,7 @@ final class Expressions {
         return expression(word, text.toString(), point);
     }
 
-    /** The expression that a word stands for. */
+    /** Compiles the text as an expression, reporting errors at the token. */
     SampleExpression expression(Word word, String text, UsePoint point) throws Refusal {
         SampleExpression expression = samples.read(text, word.position(), diagnostics);
         if (expression == null) {
@@ -99,7 +99,7 @@ final class Expressions {
         return expression;
     }
 
-    /** {@code acl NAME CRITERION ...}: manual 7.1. */
+    /** Parses {@code acl NAME CRITERION ...} (manual 7.1). */
     void declare(Line line, ProxyDraft proxy) throws Refusal {
         declare(line, proxy.acls);
     }
@@ -113,13 +113,14 @@ final class Expressions {
                     "use letters, digits, '-', '_', '.' and ':'");
         }
         if (Set.of("or", "if", "unless").contains(name.text().toLowerCase(Locale.ROOT))) {
-            throw line.error(name, "'%s' has a meaning in conditions".formatted(name.text()));
+            throw line.error(name, "'%s' is a reserved word in conditions".formatted(name.text()));
         }
         if (line.remaining().stream().anyMatch(word -> Placeholders.isPlaceholder(word.text()))) {
             table.declareBroken(name.text());
-            throw new Refusal(); // said already, with all other placeholders
+            throw new Refusal(); // already reported with all other placeholders
         }
-        // As in HAProxy, an empty word is the end: an unset variable must not become a pattern.
+        // As in HAProxy, an empty token ends the line, so that an unset variable does not become a
+        // pattern.
         List<Word> words = line.rest().stream().takeWhile(word -> !word.text().isEmpty()).toList();
         Criterion criterion = acls.parse(plain(words), name.position(), diagnostics);
         if (criterion == null) {
@@ -130,7 +131,7 @@ final class Expressions {
         table.declare(name.text(), criterion);
     }
 
-    /** The rest of the line: nothing, or {@code if} or {@code unless} with a condition. */
+    /** Parses the rest of the line as an {@code if} or {@code unless} condition. Returns null if nothing is left. */
     @Nullable Condition optionalCondition(Line line, ProxyDraft proxy, UsePoint point)
             throws Refusal {
         return optionalCondition(line, proxy.acls, point);
@@ -159,7 +160,7 @@ final class Expressions {
         return condition;
     }
 
-    /** {@code harden.reject-privileged-ports.tcp}: the rule it stands for. */
+    /** Returns the rule that implements {@code harden.reject-privileged-ports.tcp}. */
     Rule<TcpAction> ofPrivilegedPorts(ProxyDraft proxy) {
         SourcePosition at = proxy.section.position();
         List<io.aplomb.balancer.expr.Word> words =
@@ -170,17 +171,17 @@ final class Expressions {
         return new Rule<>(new TcpAction.Reject(), condition, at);
     }
 
-    /** A word as a format for messages: headers, paths, bodies, names. */
+    /** Compiles a token as a format for a header, path, body or name. */
     LogFormat format(Line line, Word word, UsePoint point) throws Refusal {
         return format(line, word, word.text(), point);
     }
 
-    /** As the other one, of a text that a word only names. */
+    /** Compiles text that the token refers to, such as a file's contents, as a message format. */
     LogFormat format(Line line, Word word, String text, UsePoint point) throws Refusal {
         return parsed(word, text, LogUse.MESSAGE, point);
     }
 
-    /** The next word as a format whose samples stay as they are. */
+    /** Compiles the next token as a format whose samples are not encoded. */
     LogFormat data(Line line, UsePoint point) throws Refusal {
         Word word = line.take("a log format");
         return parsed(word, word.text(), LogUse.DATA, point);
@@ -195,17 +196,17 @@ final class Expressions {
         return format;
     }
 
-    /** A format of our own, which has no mistakes. */
+    /** Compiles a built-in format, which must be valid. */
     LogFormat builtIn(String text, Word at) {
         return Check.present(formats.parse(text, LogUse.MESSAGE, at.position(), diagnostics), text);
     }
 
-    /** A word as the format of a log line; what is wrong with it is reported. */
+    /** Compiles a token as a log line format. Reports any error and returns an empty format instead of throwing. */
     LogFormat logFormat(Word word) {
         return reported(word, LogUse.LOG, UsePoint.LOG_LINE);
     }
 
-    /** The same for {@code unique-id-format}. */
+    /** Like {@link #logFormat}, for {@code unique-id-format}. */
     LogFormat uniqueId(Word word) {
         return reported(word, LogUse.IDENTIFIER, UsePoint.REQUEST);
     }
@@ -219,7 +220,7 @@ final class Expressions {
         return format;
     }
 
-    /** The line a section writes. */
+    /** Returns the format of a section's log lines. */
     LogFormat logLine(LogDraft log) {
         Word custom = log.customFormat;
         return switch (log.style) {
@@ -232,12 +233,12 @@ final class Expressions {
         };
     }
 
-    /** A format without any variable. */
+    /** Returns a format that renders constant text. */
     static LogFormat literal(String text) {
         return new LiteralFormat(text);
     }
 
-    /** The next word as a regular expression. */
+    /** Compiles the next token as a regular expression. */
     Pattern pattern(Line line, boolean ignoreCase) throws Refusal {
         return pattern(line, line.take("a regular expression"), ignoreCase);
     }

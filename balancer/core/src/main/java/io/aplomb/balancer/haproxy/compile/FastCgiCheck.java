@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a backend's application and its servers go together (manual 10.1.2). */
+/** Check that a backend's FastCGI application and its servers are consistent (manual 10.1.2). */
 final class FastCgiCheck {
 
     private FastCgiCheck() {}
@@ -42,7 +42,7 @@ final class FastCgiCheck {
         if (!proxy.isHttp()) {
             findings.error(
                     name,
-                    "'%s' is in mode tcp, and FastCGI carries requests"
+                    "'%s' is in mode tcp, but FastCGI requires mode http"
                             .formatted(proxy.section.label()),
                     "add: mode http");
         }

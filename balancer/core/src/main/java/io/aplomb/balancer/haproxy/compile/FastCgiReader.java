@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code fcgi-app} sections (manual 10.1.1). */
+/** Reader for {@code fcgi-app} sections (manual 10.1.1). */
 final class FastCgiReader {
 
     private final Load load;
@@ -59,7 +59,8 @@ final class FastCgiReader {
     void read(Section section) {
         Draft draft = new Draft();
         Word at = Findings.nameOf(section);
-        // Whoever logged in is known to applications, unless rules say something else.
+        // Pass the authenticated user to the application, unless a rule overrides these
+        // parameters.
         draft.set("REMOTE_USER", load.expressions().builtIn("%[http_auth_user]", at), null, at);
         draft.set("AUTH_TYPE", load.expressions().builtIn("%[http_auth_type]", at), null, at);
         for (Statement statement : section.statements()) {
@@ -71,7 +72,7 @@ final class FastCgiReader {
                     .error(
                             at.position(),
                             at.width(),
-                            "'%s' does not say where its scripts are".formatted(section.label()),
+                            "'%s' has no 'docroot'".formatted(section.label()),
                             "add: docroot /var/www");
             root = "";
         }
@@ -88,7 +89,7 @@ final class FastCgiReader {
         draft.set(parameterName(name), format, condition(line, draft), line.keyword());
     }
 
-    /** As HAProxy writes it: an application sees no other characters. */
+    /** Normalizes a parameter name as HAProxy does: upper case, with other characters replaced by underscores. */
     private static String parameterName(String name) {
         return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
     }

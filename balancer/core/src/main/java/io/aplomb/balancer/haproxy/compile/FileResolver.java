@@ -3,39 +3,35 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** The files a configuration names, as seen by whoever loads it. Called on the loading thread. */
+/** Access to the files that a configuration refers to. Called on the loading thread. */
 public interface FileResolver {
 
-    /** What is at a path. */
+    /** Returns the kind of file at the path. */
     Kind kind(String path);
 
-    /** The bytes of a file. */
+    /** Reads a whole file. */
     Content read(String path);
 
-    /** The IPv4 address of a host that an ACL names, or null when none is known. */
+    /** Returns the IPv4 address of a host named in an ACL, or null if it cannot be resolved. */
     default @Nullable String address(String host) {
         return null;
     }
 
-    /** What a path leads to. */
+    /** Kind of file at a path. */
     enum Kind {
         FILE,
         DIRECTORY,
-        /** Nothing, or nothing this user may see. */
+        /** The path does not exist or is not accessible to this user. */
         ABSENT
     }
 
     /** The outcome of reading a file. */
     sealed interface Content {
 
-        /** The whole file. */
+        /** The file's contents. */
         record Octets(Bytes bytes) implements Content {}
 
-        /**
-         * It cannot be read.
-         *
-         * @param reason words for a message, such as {@code No such file or directory}
-         */
+        /** The file cannot be read. @param reason text for a message, such as {@code No such file or directory} */
         record Unreadable(String reason) implements Content {}
     }
 }

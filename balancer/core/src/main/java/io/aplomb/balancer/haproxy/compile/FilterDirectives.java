@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code filter} and {@code use-fcgi-app}, which is short for one (manual 9, 10.1.2). */
+/** Handlers for {@code filter} and its shorthand {@code use-fcgi-app} (manual 9, 10.1.2). */
 final class FilterDirectives {
 
     private static final String CACHE = "cache";
@@ -23,7 +23,7 @@ final class FilterDirectives {
         registry.on("use-fcgi-app", FilterDirectives::application);
     }
 
-    /** What may stand after {@code filter}. */
+    /** Returns the names of the supported filters. */
     static Set<String> filters() {
         return new TreeSet<>(Set.of(CACHE, COMPRESSION, FAST_CGI, TRACE));
     }
@@ -61,12 +61,12 @@ final class FilterDirectives {
                         given.contains("random-forwarding") || given.contains("random-parsing")));
     }
 
-    /** Manual 9.4: the line states an order, and there is only one. */
+    /** Handles {@code filter cache} (manual 9.4). The line declares the filter order, of which only one is supported. */
     private static void cache(Line line, ProxyDraft proxy, Load load) throws Refusal {
         String name = CacheReader.name(line, load);
         if (!proxy.http.cacheFilters.add(name)) {
             throw line.error(
-                    line.last(), "the filter of cache '%s' is there twice".formatted(name));
+                    line.last(), "duplicate filter for cache '%s'".formatted(name));
         }
         if (proxy.http.compression != null && proxy.http.compression.isFilter) {
             throw line.error(
@@ -81,7 +81,7 @@ final class FilterDirectives {
         Word other = proxy.backend.fastCgiApp;
         if (other != null && !other.is(name.text())) {
             throw line.error(
-                    name, "a backend has one application, and '%s' is it".formatted(other.text()));
+                    name, "a backend can have only one application, and it already uses '%s'".formatted(other.text()));
         }
         proxy.backend.fastCgiApp = name;
     }

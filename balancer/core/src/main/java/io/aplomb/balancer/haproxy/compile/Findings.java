@@ -6,7 +6,7 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.base.config.Word;
 import java.util.Collection;
 
-/** What is said about whole sections. */
+/** Reporter for the diagnostics of checks that span whole sections. */
 final class Findings {
 
     private final Diagnostics diagnostics;
@@ -31,12 +31,12 @@ final class Findings {
         diagnostics.notice(at.position(), at.width(), message);
     }
 
-    /** A name nobody has. */
+    /** Reports an undefined name and suggests the closest known one. */
     void missing(Word at, String what, String name, Collection<String> known) {
         unknown(at, "no %s '%s'".formatted(what, name), name, known);
     }
 
-    /** The same in words of the caller's own. */
+    /** Like {@link #missing}, with a custom message. */
     void unknown(Word at, String message, String name, Collection<String> known) {
         Suggestions.nearest(name, known)
                 .ifPresentOrElse(
@@ -44,7 +44,7 @@ final class Findings {
                         () -> diagnostics.error(at.position(), at.width(), message));
     }
 
-    /** The word that names a section. */
+    /** Returns the token that names a section, or its keyword if it has no name. */
     static Word nameOf(Section section) {
         Word name = section.nameWord();
         return name == null ? section.keyword() : name;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-/** Proxy options that are on or off ({@code [no] option WORD}) and reach the model. */
+/** Boolean proxy options ({@code [no] option NAME}) that are part of the model. */
 enum Flag {
     ABORT_ON_CLOSE("abortonclose"),
     ACCEPT_INVALID_REQUEST("accept-invalid-http-request"),

@@ -10,7 +10,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Set;
 
-/** Listening, choosing a backend, captures (manual 4.2). */
+/** Handlers for the frontend directives: listeners, backend selection and captures (manual 4.2). */
 final class FrontendDirectives {
 
     private static final int MAX_CAPTURE_CHARS = 65_535;
@@ -76,7 +76,7 @@ final class FrontendDirectives {
                 });
     }
 
-    /** The address after the name of a {@code listen} line, as HAProxy took it before 1.5. */
+    /** Parses an address after the name on a {@code listen} line, which HAProxy accepted before 1.5. */
     void inlineBind(Line line, ProxyDraft proxy) throws Refusal {
         proxy.frontend.listens = true;
         Word address = line.take("an address");
@@ -119,7 +119,7 @@ final class FrontendDirectives {
 
     private static void cookie(Line line, ProxyDraft proxy) throws Refusal {
         String name = line.text("a cookie name");
-        // "NAME=" means the very name; without the sign the name only has to begin so.
+        // "NAME=" matches the exact name; without the equals sign, NAME is a prefix.
         boolean exact = name.endsWith("=");
         proxy.frontend.cookieCapture =
                 new Captures.Cookie(

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a section being read says about receiving traffic. */
+/** Mutable frontend settings of a section being parsed. */
 final class FrontendDraft {
 
-    /** {@code ssl-f-use}: for all lines with {@code ssl}. */
+    /** The {@code ssl-f-use} certificates, which apply to all {@code bind} lines with {@code ssl}. */
     final List<String> certificates = new ArrayList<>();
 
     final List<BindDraft> binds = new ArrayList<>();
 
-    /** A line says where to listen, even one that is refused. */
+    /** Whether the section has a listening address, even an invalid one. */
     boolean listens;
 
     int maxConn;
@@ -30,7 +30,7 @@ final class FrontendDraft {
     @Nullable Word defaultBackend;
     final List<UseBackend> useBackends = new ArrayList<>();
 
-    /** The words of {@code use_backend} lines that name a backend outright. */
+    /** The literal backend names of {@code use_backend} lines. */
     final List<Word> namedBackends = new ArrayList<>();
 
     /** The first {@code use_backend} line whose condition reads an HTTP request. */
@@ -50,7 +50,7 @@ final class FrontendDraft {
                 .forEach(bind -> bind.tls.addCertificates(certificates));
     }
 
-    /** Lines that repeat an address, each for some threads, become one listener on all of these. */
+    /** Merges the thread sets of lines that repeat an address, which become one listener on all those threads. */
     void shareThreads() {
         Map<List<EndpointSpec>, Set<Integer>> byAddress = new HashMap<>();
         for (BindDraft bind : binds) {
@@ -61,7 +61,7 @@ final class FrontendDraft {
         }
     }
 
-    /** What a section inherits; bind and use_backend lines are its own. */
+    /** Returns the settings that a section inherits. Bind and use_backend lines are not inherited. */
     FrontendDraft copy() {
         FrontendDraft copy = new FrontendDraft();
         copy.maxConn = maxConn;
@@ -76,7 +76,7 @@ final class FrontendDraft {
         return copy;
     }
 
-    /** Adds a slot for requests and returns its number: they count in the order of the lines. */
+    /** Adds a request capture slot and returns its number. Slots are numbered in line order. */
     int declareCapture(int maxLength) {
         requestCaptures.add(new Captures.Slot(null, maxLength));
         return requestCaptures.size() - 1;

@@ -10,7 +10,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** {@code global}: the process, its limits, its logs (manual 3.1). */
+/** Handlers for the {@code global} directives on the process, its limits and its logs (manual 3.1). */
 final class GlobalDirectives {
 
     private static final int MAX_CONNECTIONS = 10_000_000;
@@ -78,11 +78,11 @@ final class GlobalDirectives {
                 "maxconnrate",
                 (line, global) ->
                         global.maxConnRate =
-                                line.integer("connections a second", 0, MAX_CONNECTIONS));
+                                line.integer("connections per second", 0, MAX_CONNECTIONS));
         registry.on(
                 "maxsessrate",
                 (line, global) ->
-                        global.maxSessRate = line.integer("sessions a second", 0, MAX_CONNECTIONS));
+                        global.maxSessRate = line.integer("sessions per second", 0, MAX_CONNECTIONS));
         registry.on(
                 "maxsslconn",
                 (line, global) ->
@@ -92,13 +92,13 @@ final class GlobalDirectives {
                 "maxsslrate",
                 (line, global) ->
                         global.maxSslRate =
-                                line.integer("connections a second", 0, MAX_CONNECTIONS));
+                                line.integer("connections per second", 0, MAX_CONNECTIONS));
 
         registry.on(
                 "nbthread",
                 (line, global) ->
                         global.threads = line.integer("a number of threads", 1, MAX_THREADS));
-        // One process with as many threads does what several processes did.
+        // Replace the processes with the same number of threads.
         registry.on(
                 "nbproc",
                 (line, global) ->
@@ -135,7 +135,7 @@ final class GlobalDirectives {
                 });
     }
 
-    /** Variables were applied while the text was read; only process variables are left. */
+    /** Registers the variable directives. Environment variables were already applied during tokenizing, so only process variables need handling. */
     private void environment(Registry<GlobalDraft> registry) {
         for (String keyword : new String[] {"setenv", "presetenv"}) {
             registry.on(
@@ -170,13 +170,13 @@ final class GlobalDirectives {
         if (!name.text().startsWith("proc.")) {
             throw line.error(
                     name,
-                    "variable '%s' does not live as long as the process".formatted(name.text()),
+                    "variable '%s' is not in the process scope".formatted(name.text()),
                     "its name must begin with 'proc.'");
         }
         return CounterActions.target(line, name.text());
     }
 
-    /** {@code default-path current|config|parent|origin DIRECTORY}. */
+    /** Handles {@code default-path current|config|parent|origin DIRECTORY}. */
     private void defaultPath(Line line, GlobalDraft global) throws Refusal {
         String origin = line.oneOf("origin", List.of("current", "config", "parent", "origin"));
         String file = line.position().file();
@@ -227,7 +227,7 @@ final class GlobalDirectives {
         return line.integer(expected, 0, Integer.MAX_VALUE);
     }
 
-    /** The only argument of a directive. */
+    /** Consumes the sole argument of a directive. */
     static String only(Line line, String expected) throws Refusal {
         String text = line.text(expected);
         line.end();

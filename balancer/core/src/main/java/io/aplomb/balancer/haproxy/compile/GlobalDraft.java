@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code global} sections being read; several of them add up. */
+/** Mutable settings of the {@code global} sections being parsed. Multiple sections accumulate. */
 final class GlobalDraft {
 
-    /** {@code stats timeout} when nothing is said (manual 3.1). */
+    /** Default for {@code stats timeout} (manual 3.1). */
     private static final long DEFAULT_STATS_TIMEOUT_MS = 10_000;
 
-    /** {@code stats maxconn} when nothing is said (manual 3.1). */
+    /** Default for {@code stats maxconn} (manual 3.1). */
     private static final int DEFAULT_STATS_MAX_CONN = 10;
 
     boolean daemon;
@@ -32,7 +32,7 @@ final class GlobalDraft {
     boolean debug;
     final LifecycleDraft lifecycle = new LifecycleDraft();
 
-    /** {@code zero-warning}: a warning refuses the configuration. */
+    /** {@code zero-warning}: any warning rejects the configuration. */
     boolean zeroWarning;
 
     /** {@code external-check}: checks may run programs. */
@@ -48,14 +48,14 @@ final class GlobalDraft {
     @Nullable String description;
     @Nullable String localPeer;
 
-    /** As {@code setenv} and its kin have left it; null for a text of another language. */
+    /** The environment after {@code setenv} and related directives; null for a configuration translated from another language. */
     @Nullable Map<String, String> environment;
 
     final LimitsDraft limits = new LimitsDraft();
 
     final List<LogTarget> logTargets = new ArrayList<>();
 
-    /** The same as {@code log-forward} uses them: without a format, lines stay as they came. */
+    /** The log targets for {@code log-forward}, where a target without a format keeps the original header. */
     final List<LogTarget> forwardTargets = new ArrayList<>();
 
     @Nullable String logTag;
@@ -95,7 +95,7 @@ final class GlobalDraft {
     final TlsTuningDraft tlsTuning = new TlsTuningDraft();
     boolean watchesFiles = true;
 
-    /** {@code httpclient.ssl.ca-file}: whom an ACME directory's own certificate may be of. */
+    /** The {@code httpclient.*} settings, which include the CAs trusted for an ACME directory. */
     final HttpClientDraft httpClient = new HttpClientDraft();
 
     @Nullable String unixBindPrefix;

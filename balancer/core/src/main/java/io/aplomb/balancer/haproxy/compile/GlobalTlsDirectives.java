@@ -5,7 +5,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code global}: what TLS lines inherit (manual 3.1 "ssl-..."). */
+/** Handlers for the TLS defaults in {@code global} (manual 3.1 "ssl-..."). */
 final class GlobalTlsDirectives {
 
     void register(Registry<GlobalDraft> registry) {

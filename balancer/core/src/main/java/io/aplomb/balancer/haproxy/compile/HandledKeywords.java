@@ -6,12 +6,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What this compiler handles, to be held against the table of keywords. */
+/** Inventory of the keywords that this compiler handles, for comparison with the keyword table. */
 public final class HandledKeywords {
 
     private HandledKeywords() {}
 
-    /** The keywords that have a handler, by scope. */
+    /** Returns the keywords that have a handler, by scope. */
     public static Map<Scope, Set<String>> all() {
         Load load =
                 new Load(
@@ -55,7 +55,7 @@ public final class HandledKeywords {
         return all;
     }
 
-    /** Nothing is read to list keywords. */
+    /** Resolver without any files, since listing keywords reads none. */
     private enum NoFiles implements FileResolver {
         INSTANCE;
 

@@ -2,19 +2,10 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.base.config.Refusal;
 
-/**
- * Reads one directive into a draft.
- *
- * @param <D> what kind of section it stands in
- */
+/** Parser for one directive, which stores the result in a draft. @param <D> the draft type of the enclosing section */
 @FunctionalInterface
 interface Handler<D> {
 
-    /**
-     * The keyword itself is already taken from the line.
-     *
-     * @throws Refusal when the line cannot be honoured; the draft may then be half changed, which
-     *     does no harm because the configuration is refused as a whole
-     */
+    /** Parses the arguments. The keyword has already been consumed. @throws Refusal if the line is invalid; the draft may then be partly modified, which is harmless because the whole configuration is rejected */
     void read(Line line, D draft) throws Refusal;
 }

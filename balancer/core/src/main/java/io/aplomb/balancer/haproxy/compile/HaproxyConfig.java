@@ -13,18 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Loads {@code haproxy.cfg}: text to checked, immutable model. Stateless, for any thread. */
+/** Entry point for loading {@code haproxy.cfg} into a validated, immutable model. Stateless and thread-safe. */
 public final class HaproxyConfig {
 
     private HaproxyConfig() {}
 
-    /**
-     * Reads, compiles and checks the files as one configuration. Never throws for a bad text: every
-     * error is in the result.
-     *
-     * @param environment the process's variables, for {@code "${NAME}"}
-     * @param files where the files that the configuration names are looked up
-     */
+    /** Parses, compiles and validates the files as one configuration. Invalid input never causes an exception; all errors are in the result. @param environment the environment variables, for {@code "${NAME}"} @param files the resolver for files that the configuration refers to */
     public static LoadResult load(
             List<ConfigSource> sources,
             Map<String, String> environment,
@@ -49,11 +43,7 @@ public final class HaproxyConfig {
                 diagnostics.hasErrors() ? null : config, inFileOrder(diagnostics.all(), names));
     }
 
-    /**
-     * Compiles and checks sections that another language was turned into.
-     *
-     * @param diagnostics what was found in it so far; the result has all of it
-     */
+    /** Compiles and validates sections translated from another language. @param diagnostics the diagnostics so far, which the result includes */
     public static LoadResult compile(
             ConfigTree tree, FileResolver files, LoadOptions options, Diagnostics diagnostics) {
         @Nullable ProxyConfig config = new Compiler(files, options, diagnostics).compile(tree);

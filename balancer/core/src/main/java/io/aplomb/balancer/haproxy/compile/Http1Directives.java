@@ -7,7 +7,7 @@ import io.aplomb.http.Dialect;
 import io.aplomb.http.FieldName;
 import java.util.Locale;
 
-/** {@code global}: the {@code h1-*} allowances (manual 3.1). */
+/** Handlers for the {@code h1-*} compatibility directives in {@code global} (manual 3.1). */
 final class Http1Directives {
     private final Load load;
 
@@ -55,11 +55,11 @@ final class Http1Directives {
         if (!FieldName.isValid(spelling) || !spelling.equalsIgnoreCase(name)) {
             throw line.error(
                     line.last(),
-                    "'%s' is not '%s' in another case".formatted(spelling, name),
+                    "'%s' must differ from '%s' only in case".formatted(spelling, name),
                     "write for example: content-length Content-Length");
         }
         if (global.fieldCase.putIfAbsent(name.toLowerCase(Locale.ROOT), spelling) != null) {
-            throw line.error(line.last(), "'%s' has a spelling already".formatted(name));
+            throw line.error(line.last(), "the case of '%s' is already adjusted".formatted(name));
         }
     }
 }

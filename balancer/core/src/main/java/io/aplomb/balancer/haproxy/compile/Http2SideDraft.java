@@ -3,15 +3,13 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.model.GlobalSettings.Http2;
 import java.util.function.Function;
 
-/**
- * The settings of HTTP/2 that can be given for clients, for servers, or for both. 0 is "not set".
- */
+/** Mutable HTTP/2 settings for the client side, the server side or both. Zero means not set. */
 final class Http2SideDraft {
     private int initialWindowBytes;
     private int maxConcurrentStreams;
     private int glitchesThreshold;
 
-    /** Registers the keywords that begin with a prefix. */
+    /** Registers the keywords under a prefix. */
     static void register(
             Registry<GlobalDraft> registry,
             String prefix,
@@ -28,7 +26,7 @@ final class Http2SideDraft {
                                 line.integer("a number of streams", 1, Integer.MAX_VALUE));
     }
 
-    /** The same for clients or for servers, which have one more. */
+    /** Registers the keywords for one side, which also has {@code glitches-threshold}. */
     static void registerSide(
             Registry<GlobalDraft> registry,
             String prefix,
@@ -41,7 +39,7 @@ final class Http2SideDraft {
                                 line.integer("a number of errors", 0, Integer.MAX_VALUE));
     }
 
-    /** What is set here, and the rest as it is there. */
+    /** Returns these settings, with unset ones taken from the defaults. */
     Http2.Side over(Http2.Side defaults) {
         return new Http2.Side(
                 initialWindowBytes > 0 ? initialWindowBytes : defaults.initialWindowBytes(),

@@ -11,10 +11,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The actions of {@code http-request}, {@code http-response} and {@code http-after-response} other
- * than those on the message itself (manual 4.2).
- */
+/** Parsers for the {@code http-request}, {@code http-response} and {@code http-after-response} actions that do not modify the message (manual 4.2). */
 final class HttpActions {
 
     private static final int DENY_REQUEST_STATUS = 403;
@@ -34,7 +31,7 @@ final class HttpActions {
         this.counters = new CounterActions(load);
     }
 
-    /** Actions that both requests and responses have. */
+    /** Registers the actions for both requests and responses. */
     void shared(ActionTable<HttpAction> table) {
         table.on("allow", (line, site) -> new HttpAction.Allow());
         table.on("set-var", this::setVariable);
@@ -49,7 +46,7 @@ final class HttpActions {
         table.on("capture", this::capture);
     }
 
-    /** Actions that end the processing of a message. */
+    /** Registers the actions that end the processing of a message, and {@code set-timeout}. */
     void endings(ActionTable<HttpAction> table) {
         table.on(
                 "deny",
@@ -72,7 +69,7 @@ final class HttpActions {
         table.on("silent-drop", (line, site) -> new HttpAction.SilentDrop());
     }
 
-    /** Actions only requests have. */
+    /** Registers the request-only actions. */
     void requests(ActionTable<HttpAction> table) {
         table.on(
                 "tarpit",
@@ -111,7 +108,7 @@ final class HttpActions {
                 });
     }
 
-    /** {@code wait-for-body time T [at-least N]}. */
+    /** Parses {@code wait-for-body time T [at-least N]}. */
     static HttpAction waitForBody(Line line, RuleSite site) throws Refusal {
         line.oneOf("word", List.of("time"));
         long timeMs = line.timeMs("a time");
@@ -142,7 +139,7 @@ final class HttpActions {
         return new HttpAction.SetLogLevel(level(line));
     }
 
-    /** A log level, or {@link LogLines#SILENT}. */
+    /** Parses a log level, which may be {@link LogLines#SILENT}. */
     static int level(Line line) throws Refusal {
         Word word = line.take("a log level");
         int level = LogLines.levelNumber(word.text());
@@ -166,13 +163,13 @@ final class HttpActions {
         if ((!site.proxy().hasFrontend() && !site.proxy().isDefaults()) || site.onResponse()) {
             throw line.error(
                     line.keyword(),
-                    "'capture ... len' needs a frontend's request",
+                    "'capture ... len' is only allowed in a frontend's request rules",
                     "declare a slot with 'declare capture' and write: capture EXPRESSION id N");
         }
         return new HttpAction.Capture(value, site.proxy().frontend.declareCapture(length), true);
     }
 
-    /** Tracking, which is too late once the response is being sent. */
+    /** Registers the tracking actions, which are unavailable once the response is being sent. */
     void tracking(ActionTable<HttpAction> table) {
         table.onNumbered(
                 "track-sc",
@@ -212,7 +209,7 @@ final class HttpActions {
                 (line, site) -> new HttpAction.ChangeCounter(counters.change(line, site, true)));
     }
 
-    /** The numbers that packets to the client carry. */
+    /** Registers the actions that mark packets to the client. */
     void marks(ActionTable<HttpAction> table) {
         for (String word : List.of("set-tos", "set-fc-tos")) {
             mark(table, word, PacketMark.Kind.TRAFFIC_CLASS);
@@ -250,7 +247,7 @@ final class HttpActions {
         throw line.error(
                 word,
                 "service '%s' is not available".formatted(word.text()),
-                "there are prometheus-exporter and stub-status");
+                "expected prometheus-exporter or stub-status");
     }
 
     void nice(ActionTable<HttpAction> table) {

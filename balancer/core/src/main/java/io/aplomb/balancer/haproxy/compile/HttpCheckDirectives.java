@@ -8,7 +8,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code http-check ...} (manual 4.2 "http-check"). */
+/** Handlers for {@code http-check ...} (manual 4.2 "http-check"). */
 final class HttpCheckDirectives {
 
     private static final List<String> SEND_WORDS =

@@ -9,7 +9,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code option httpchk} in all its forms (manual 4.2 "option httpchk"). */
+/** Handler for all forms of {@code option httpchk} (manual 4.2 "option httpchk"). */
 final class HttpCheckOption {
 
     private final Load load;
@@ -47,7 +47,7 @@ final class HttpCheckOption {
         if (line.hasNext() && !version.text().contains("\r\n")) {
             line.end();
         }
-        // The header trick ends in a blank which is often written without its backslash.
+        // Headers appended to the version contain a space, which is often left unescaped.
         String text =
                 line.hasNext() ? version.text() + " " + line.restText("a value") : version.text();
         String[] parts = text.replace("\\r\\n", "\r\n").split("\r\n\r\n", 2);
@@ -101,8 +101,8 @@ final class HttpCheckOption {
         if (word.text().startsWith("/server-status")) {
             line.notice(
                     word,
-                    "'/server-status' is a page of Apache httpd: a server without it answers 404"
-                            + " and is taken for down");
+                    "'/server-status' is a page of Apache httpd: a server without it"
+ + " returns 404 and is marked down");
         }
         return Expressions.literal(word.text());
     }

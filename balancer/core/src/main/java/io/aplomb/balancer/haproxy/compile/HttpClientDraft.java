@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code httpclient.*} of the global section (manual 3.1). */
+/** Mutable {@code httpclient.*} settings of the global section (manual 3.1). */
 final class HttpClientDraft {
 
     private @Nullable String caFile;

@@ -8,24 +8,24 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How a section being read treats HTTP messages. */
+/** Mutable HTTP options of a section being parsed. */
 final class HttpDraft {
 
     ConnectionMode connectionMode = ConnectionMode.KEEP_ALIVE;
     @Nullable AddressHeader forwardFor;
     @Nullable AddressHeader originalTo;
 
-    /** Null until a line speaks of it. */
+    /** Null unless set explicitly. */
     @Nullable HeaderNames headerNames;
 
     @Nullable String serverNameHeader;
     @Nullable Integer maxKeepAliveQueue;
     @Nullable Integer maxPrivateConnections;
 
-    /** Null until a line speaks of compression. */
+    /** Null unless the section configures compression. */
     @Nullable CompressionDraft compression;
 
-    /** The caches that {@code filter} lines name; not inherited. */
+    /** The caches named by {@code filter} lines. Not inherited. */
     final Set<String> cacheFilters = new HashSet<>();
 
     HttpDraft copy() {
@@ -41,10 +41,7 @@ final class HttpDraft {
         return copy;
     }
 
-    /**
-     * @param forFastCgi whether an application is behind it, to which {@code a-b} and {@code a_b}
-     *     are the same name (manual 4.2 "option http-restrict-req-hdr-names")
-     */
+    /** Builds the settings. @param forFastCgi whether the backend is a FastCGI application, which cannot distinguish {@code a-b} from {@code a_b} (manual 4.2 "option http-restrict-req-hdr-names") */
     HttpSettings build(Set<Flag> flags, boolean forFastCgi) {
         HeaderNames usual = forFastCgi ? HeaderNames.DELETE : HeaderNames.PRESERVE;
         return new HttpSettings(

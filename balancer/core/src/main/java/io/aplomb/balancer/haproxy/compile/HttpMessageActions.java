@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The actions that change a message: its headers, target, method, status (manual 4.2). */
+/** Parsers for the actions that modify a message's headers, target, method or status (manual 4.2). */
 final class HttpMessageActions {
 
     private static final int LEAST_STATUS = 100;
@@ -24,7 +24,7 @@ final class HttpMessageActions {
         this.load = load;
     }
 
-    /** Headers, which requests and responses have. */
+    /** Registers the header actions, for both requests and responses. */
     void headers(ActionTable<HttpAction> table) {
         table.on(
                 "add-header",
@@ -39,7 +39,7 @@ final class HttpMessageActions {
         table.on("replace-value", (line, site) -> replaceHeader(line, site, true));
     }
 
-    /** The parts of a request line. */
+    /** Registers the actions on the request line. */
     void target(ActionTable<HttpAction> table) {
         part(table, "path", TargetPart.PATH);
         part(table, "pathq", TargetPart.PATH_AND_QUERY);
@@ -72,7 +72,7 @@ final class HttpMessageActions {
         return normalizer.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The status line. */
+    /** Registers the action on the status line. */
     static void status(ActionTable<HttpAction> table) {
         table.on(
                 "set-status",
@@ -117,7 +117,7 @@ final class HttpMessageActions {
         return new HttpAction.DeleteHeader(match, name.text(), pattern);
     }
 
-    /** The name of a header. */
+    /** Parses and validates a header name. */
     static String name(Line line) throws Refusal {
         Word word = line.take("a header name");
         String name = word.text().replaceFirst("(?<=.):$", "");
@@ -127,7 +127,7 @@ final class HttpMessageActions {
         }
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
-            // RFC 9110 5.6.2: a token.
+            // A header name is a token (RFC 9110 section 5.6.2).
             boolean token = c > ' ' && c < 127 && "()<>@,;:\\\"/[]?={}".indexOf(c) < 0;
             if (!token) {
                 throw line.error(

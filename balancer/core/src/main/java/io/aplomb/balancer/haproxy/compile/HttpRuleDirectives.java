@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * {@code http-request}, {@code http-response}, {@code http-after-response}, {@code redirect},
- * {@code http-error} and {@code stats http-request} (manual 4.2).
- */
+/** Handlers for {@code http-request}, {@code http-response}, {@code http-after-response}, {@code redirect}, {@code http-error} and {@code stats http-request} (manual 4.2). */
 final class HttpRuleDirectives {
 
     private final Load load;
@@ -128,7 +125,7 @@ final class HttpRuleDirectives {
         if (!ErrorDirectives.STATUSES.contains(reply.status())) {
             throw line.error(
                     status,
-                    "status %d is none the proxy answers by itself".formatted(reply.status()));
+                    "status %d is not one that the proxy generates".formatted(reply.status()));
         }
         Map<Integer, ErrorReply> errors = proxy.errors;
         switch (reply.body()) {
@@ -140,7 +137,7 @@ final class HttpRuleDirectives {
         }
     }
 
-    /** Adds a rule that an obsolete line stands for. */
+    /** Adds the rule that replaces an obsolete directive. */
     void add(Line line, ProxyDraft proxy, HttpAction action, boolean onResponse) throws Refusal {
         UsePoint point = onResponse ? UsePoint.RESPONSE : UsePoint.REQUEST;
         Condition condition = load.expressions().optionalCondition(line, proxy, point);

@@ -7,10 +7,7 @@ import io.aplomb.base.config.Word;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who may inherit the rules of a {@code defaults} section: frontends or backends, never both, for a
- * request would meet the rules twice (manual 4).
- */
+/** Check that the rules of a {@code defaults} section are inherited by frontends or by backends but not both, since a request would then run them twice (manual 4). */
 final class InheritedRules {
 
     private final Expressions expressions;
@@ -22,7 +19,7 @@ final class InheritedRules {
         this.findings = new Findings(load.diagnostics());
     }
 
-    /** To be called for each section in the order of the file. */
+    /** Checks one inheriting section. Must be called in file order. */
     void check(Section heir, ProxyDraft defaults) {
         if (defaults.rules.all().findAny().isEmpty()) {
             return;
@@ -48,7 +45,7 @@ final class InheritedRules {
             return "only a frontend or a backend can";
         }
         if (first.kind().hasFrontend() != frontend && first.kind().hasBackend() == frontend) {
-            return "'%s' does, and they serve frontends or backends, not both"
+            return "'%s' already does, and they can apply to frontends or backends, not both"
                     .formatted(first.label());
         }
         if (frontend) {

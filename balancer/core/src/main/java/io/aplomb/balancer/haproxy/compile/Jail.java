@@ -6,16 +6,12 @@ import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.model.EndpointSpec;
 
-/**
- * What {@code chroot} means for paths. Nothing is confined here, but HAProxy connects to unix
- * sockets from inside that directory, and so configurations name them as they are seen from there
- * (manual 4.2 "server", "log").
- */
+/** Effect of {@code chroot} on socket paths. Aplomb does not chroot, but HAProxy connects to unix sockets from inside that directory, so configurations name them relative to it (manual 4.2 "server", "log"). */
 final class Jail {
 
     private Jail() {}
 
-    /** Takes the directory from the tree as it was written: the keyword has no handler. */
+    /** Reads the directory from the unfiltered tree, because the keyword has no handler. */
     static void read(ConfigTree tree, Load load) {
         for (Section global : tree.of(SectionKind.GLOBAL)) {
             for (Statement statement : global.statements()) {
@@ -27,7 +23,7 @@ final class Jail {
         }
     }
 
-    /** A server's socket, which need not be there yet. Without the directory there is no jail. */
+    /** Resolves a server's socket, which need not exist yet. Leaves the path unchanged if the chroot directory does not exist. */
     static EndpointSpec server(Load load, EndpointSpec endpoint) {
         String root = load.global().chroot;
         return root != null
@@ -37,10 +33,7 @@ final class Jail {
                 : endpoint;
     }
 
-    /**
-     * A logger's socket. Where only the machine has one, as with {@code /dev/log} and no syslog
-     * daemon that serves the jail, HAProxy loses the lines; here they go there.
-     */
+    /** Resolves a log socket. Uses the socket outside the chroot if only that one exists, as with {@code /dev/log} when no syslog daemon serves the chroot. HAProxy would lose those lines. */
     static EndpointSpec logger(Load load, EndpointSpec endpoint) {
         EndpointSpec inside = server(load, endpoint);
         return exists(load, endpoint) && !exists(load, inside) ? endpoint : inside;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What {@code global} says about sockets, pipes and processors. */
+/** Mutable {@code global} settings for sockets, pipes and CPUs. */
 final class KernelDraft {
 
     final Buffers clientBuffers = new Buffers();
@@ -20,7 +20,7 @@ final class KernelDraft {
     int maxPipes;
     int pipeBytes;
 
-    /** The kernel's buffers of each socket of one side. */
+    /** Socket buffer sizes for one side. */
     static final class Buffers {
         int receiveBytes;
         int sendBytes;

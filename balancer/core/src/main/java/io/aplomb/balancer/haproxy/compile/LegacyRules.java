@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Rules of HAProxy before 2.1 that say exactly what a rule of today says. */
+/** Handlers for the rules from before HAProxy 2.1 that have an exact modern equivalent. */
 final class LegacyRules {
 
     private static final int DENY_STATUS = 403;
@@ -20,7 +20,7 @@ final class LegacyRules {
         this.rules = rules;
     }
 
-    /** Whether the handler itself says how the line is written today. */
+    /** Returns whether the directive's handler reports the modern form itself. */
     static boolean explains(String keyword) {
         return keyword.equals("reqadd") || keyword.equals("rspadd");
     }
@@ -43,7 +43,7 @@ final class LegacyRules {
                                 false));
     }
 
-    /** {@code reqadd NAME: VALUE}; the blank after the colon is often written unescaped. */
+    /** Handles {@code reqadd NAME: VALUE} or {@code rspadd}. The space after the colon is often left unescaped. */
     private void addHeader(Line line, ProxyDraft proxy, boolean onResponse) throws Refusal {
         List<Word> words = new ArrayList<>();
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code master-worker}, {@code grace}, {@code close-spread-time} and programs, being read. */
+/** Mutable state of {@code master-worker}, {@code grace}, {@code close-spread-time} and the {@code program} sections. */
 final class LifecycleDraft {
     final Map<String, Program> programs = new LinkedHashMap<>();
     private boolean masterWorker;

@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.ProcessLimits;
 import io.aplomb.base.config.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of {@code global} about limits and rights of the process, being read. */
+/** Mutable {@code global} settings for the limits and privileges of the process. */
 final class LimitsDraft {
     private int descriptors;
     private int ceiling;

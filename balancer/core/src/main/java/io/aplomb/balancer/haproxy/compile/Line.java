@@ -20,16 +20,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The words of one line, taken from left to right, and the way to complain about any of them. For
- * one thread and one line.
- */
+/** Cursor over the tokens of one line, with value parsers and error reporting. Not thread-safe. */
 final class Line {
 
-    /** A number with a tail that HAProxy does not read: {@code 10k}, {@code 5%}, {@code 1,000}. */
+    /** A number with a suffix that HAProxy ignores: {@code 10k}, {@code 5%}, {@code 1,000}. */
     private static final Pattern NUMBER_AND_TAIL = Pattern.compile("(\\d+)(?:[kKs%;]|,[\\d,]*)");
 
-    /** The same for a time: {@code 30sec}, {@code 1m30s}. */
+    /** A time with a suffix that HAProxy ignores: {@code 30sec}, {@code 1m30s}. */
     private static final Pattern TIME_AND_TAIL = Pattern.compile("(\\d+(?>us|ms|[smhd])).+");
 
     private final List<Word> words;
@@ -48,7 +45,7 @@ final class Line {
         this.diagnostics = diagnostics;
     }
 
-    /** Gives it the variables that its addresses may name; null where a dollar means nothing. */
+    /** Sets the environment variables that addresses may use. Null disables expansion. */
     Line in(@Nullable Map<String, String> variables) {
         environment = variables;
         return this;
@@ -58,7 +55,7 @@ final class Line {
         return environment;
     }
 
-    /** Whether {@code no} or {@code default} stood in front: the directive is switched off. */
+    /** Returns whether the directive is switched off by a {@code no} or {@code default} prefix. */
     boolean isModified() {
         return modifier != Modifier.NONE;
     }
@@ -67,10 +64,7 @@ final class Line {
         return modifier.name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * The first words, joined by spaces, the last one without arguments in parentheses: {@code
-     * http-check set-var(check.x)} is the keyword {@code http-check set-var}.
-     */
+    /** Returns the first tokens joined by spaces, without the last one's parenthesized arguments. For example, {@code http-check set-var(check.x)} yields {@code http-check set-var}. */
     String leadingKeyword(int count) {
         String last = words.get(count - 1).text();
         int open = last.indexOf('(');
@@ -81,7 +75,7 @@ final class Line {
                 .collect(Collectors.joining("", "", bare));
     }
 
-    /** Reading goes on after that many words. */
+    /** Positions the cursor after the given number of tokens. */
     void startAfter(int count) {
         next = count;
     }
@@ -94,7 +88,7 @@ final class Line {
         return words;
     }
 
-    /** The first word of the line. */
+    /** Returns the first token. */
     Word keyword() {
         return words.getFirst();
     }
@@ -107,14 +101,12 @@ final class Line {
         return next < words.size();
     }
 
-    /** The text of the next word without taking it; empty past the end. */
+    /** Returns the text of the next token without consuming it, or an empty string at the end. */
     String peek() {
         return hasNext() ? words.get(next).text() : "";
     }
 
-    /**
-     * The next word. {@code expected} names what it should be, for the message when it is missing.
-     */
+    /** Consumes the next token. @param expected a description of the token, for the error if it is missing */
     Word take(String expected) throws Refusal {
         if (!hasNext()) {
             throw missing(expected);
@@ -126,7 +118,7 @@ final class Line {
         return take(expected).text();
     }
 
-    /** Takes the next word when it is this one. */
+    /** Consumes the next token if it has this text. */
     boolean takeIf(String word) {
         if (hasNext() && words.get(next).is(word)) {
             next++;
@@ -135,29 +127,29 @@ final class Line {
         return false;
     }
 
-    /** The word taken last. */
+    /** Returns the token consumed last. */
     Word last() {
         return words.get(Math.max(0, next - 1));
     }
 
-    /** Goes back by one word. */
+    /** Moves back by one token. */
     void unread() {
         next--;
     }
 
-    /** All words not taken yet, leaving them. */
+    /** Returns the remaining tokens without consuming them. */
     List<Word> remaining() {
         return words.subList(next, words.size());
     }
 
-    /** All words not taken yet, taking them. */
+    /** Consumes and returns the remaining tokens. */
     List<Word> rest() {
         List<Word> rest = words.subList(next, words.size());
         next = words.size();
         return rest;
     }
 
-    /** All words not taken yet as one text, taking them. */
+    /** Consumes the remaining tokens and joins them with spaces. */
     String restText(String expected) throws Refusal {
         if (!hasNext()) {
             throw missing(expected);
@@ -165,7 +157,7 @@ final class Line {
         return rest().stream().map(Word::text).collect(Collectors.joining(" "));
     }
 
-    /** Refuses further words. */
+    /** Fails if any tokens remain. */
     void end() throws Refusal {
         if (hasNext()) {
             Word extra = words.get(next);
@@ -175,7 +167,7 @@ final class Line {
         }
     }
 
-    /** Passes over further words, where HAProxy does so. */
+    /** Skips the remaining tokens with a warning, for directives where HAProxy ignores them. */
     void ignoreRest() {
         if (hasNext()) {
             Word extra = rest().getFirst();
@@ -198,7 +190,7 @@ final class Line {
         return new Word(parts.group(1), false, word.position(), word.width());
     }
 
-    /** One of these words, which must be there. */
+    /** Consumes the next token, which must be one of the choices. */
     String oneOf(String what, Collection<String> choices) throws Refusal {
         Word word = take(what + " (" + String.join(", ", choices) + ")");
         if (!choices.contains(word.text())) {
@@ -207,18 +199,18 @@ final class Line {
         return word.text();
     }
 
-    /** The next word as a number within both limits. */
+    /** Parses the next token as an integer within inclusive bounds. */
     int integer(String expected, int least, int most) throws Refusal {
         Word word = withoutTail(take(expected), NUMBER_AND_TAIL);
         return value(word, text -> (int) SizeValue.parseInteger(text, least, most));
     }
 
-    /** The next word as a number that may be negative. */
+    /** Parses the next token as an integer that may be negative. */
     int signed(String expected) throws Refusal {
         return integer(expected, -Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    /** The next word as permission bits. */
+    /** Parses the next token as octal permission bits. */
     int octal(String expected) throws Refusal {
         Word word = take(expected);
         if (!word.text().matches("[0-7]{1,4}")) {
@@ -227,18 +219,18 @@ final class Line {
         return Integer.parseInt(word.text(), 8);
     }
 
-    /** The next word as a time; a bare number is milliseconds. */
+    /** Parses the next token as a time in milliseconds, which is also the default unit. */
     long timeMs(String expected) throws Refusal {
         return value(withoutTail(take(expected), TIME_AND_TAIL), TimeValue::parseMs);
     }
 
-    /** The next word as a time; a bare number is seconds. */
+    /** Parses the next token as a time whose default unit is seconds. Returns milliseconds. */
     long timeInSecondsMs(String expected) throws Refusal {
         return value(
                 withoutTail(take(expected), TIME_AND_TAIL), text -> TimeValue.parseMs(text, "s"));
     }
 
-    /** The next word as a size or count with k, m or g. */
+    /** Parses the next token as a size or count with an optional k, m or g suffix. */
     int size(String expected, int most) throws Refusal {
         Word word = take(expected);
         long size = value(word, SizeValue::parse);
@@ -249,7 +241,7 @@ final class Line {
         return (int) size;
     }
 
-    /** What a reader makes of a word; its complaint becomes the line's. */
+    /** Parses a token with a reader and converts any failure to an error on this line. */
     <T> T value(Word word, Reader<T> reader) throws Refusal {
         try {
             return reader.read(word.text());
@@ -261,7 +253,7 @@ final class Line {
         }
     }
 
-    /** Reads one kind of value. */
+    /** Parser for one kind of value. */
     @FunctionalInterface
     interface Reader<T> {
         T read(String text) throws InvalidValueException;
@@ -272,7 +264,7 @@ final class Line {
         return error(at, "'%s' needs %s".formatted(at.text(), expected));
     }
 
-    /** Complains about a word which is none of the known ones. */
+    /** Returns an error for a token that is not among the known ones. */
     Refusal unknown(Word word, String what, Collection<String> known) {
         String message = "unknown %s '%s'".formatted(what, word.text());
         return Suggestions.nearest(word.text(), known)

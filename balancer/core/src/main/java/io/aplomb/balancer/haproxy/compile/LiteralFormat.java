@@ -7,7 +7,7 @@ import io.aplomb.balancer.expr.log.LogVariable;
 import java.util.List;
 import java.util.Set;
 
-/** A text without any variable where the model wants a format. */
+/** Log format that renders constant text. */
 record LiteralFormat(String source) implements LogFormat {
 
     @Override

@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.base.Diagnostics;
 
-/** What every directive of one load may use. */
+/** State shared by all directive handlers during one configuration load. */
 record Load(
         Paths paths,
         LoadOptions options,

@@ -2,15 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import java.util.List;
 
-/**
- * What the loader knows about where the configuration will run.
- *
- * @param hostName name of this machine, the default for the local peer
- * @param localPeer value of {@code -L}, or the host name
- * @param maxConn {@code -n}, which overrides {@code global maxconn}; 0 without
- * @param frontendMaxConn {@code -N}, for frontends that have no {@code maxconn}; 0 without
- * @param debugFlags the options that begin with {@code -d} (management guide 3)
- */
+/** Host and command-line settings that affect loading. @param hostName the host name, which is the default local peer name @param localPeer the value of {@code -L}, or the host name @param maxConn {@code -n}, which overrides {@code global maxconn}; 0 if absent @param frontendMaxConn {@code -N}, for frontends without {@code maxconn}; 0 if absent @param debugFlags the options that start with {@code -d} (management guide, section 3) */
 public record LoadOptions(
         String hostName,
         String localPeer,
@@ -26,10 +18,7 @@ public record LoadOptions(
         return new LoadOptions(hostName, hostName, 0, 0, List.of());
     }
 
-    /**
-     * Whether {@code -L} names another than the host; {@code localpeer} is ignored then (manual
-     * 3.1).
-     */
+    /** Returns whether {@code -L} sets a name other than the host name, in which case {@code localpeer} is ignored (manual 3.1). */
     boolean peerGiven() {
         return !localPeer.equals(hostName);
     }

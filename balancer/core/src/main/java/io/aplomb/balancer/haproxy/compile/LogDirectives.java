@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 
-/** What a proxy logs and where (manual 4.2 "log", "log-format" and kin). */
+/** Handlers for a proxy's logging directives (manual 4.2 "log", "log-format" and related keywords). */
 final class LogDirectives {
 
     private final LogLines lines;

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a section being read logs, and where. */
+/** Mutable logging settings of a section being parsed. */
 final class LogDraft {
 
-    /** Which line is written. */
+    /** Selected log format. */
     enum Style {
-        /** HAProxy's short default line. */
+        /** HAProxy's short default format. */
         CONNECT,
         TCP,
         HTTP,
@@ -27,7 +27,7 @@ final class LogDraft {
     final List<LogTarget> targets = new ArrayList<>();
     Style style = Style.CONNECT;
 
-    /** The word that chose {@link #style}; null for the default one. */
+    /** The token that selected {@link #style}; null for the default. */
     @Nullable Word chosenAt;
 
     @Nullable Word customFormat;

@@ -4,10 +4,10 @@ import io.aplomb.balancer.model.LogTarget;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@code log-forward} section being read. */
+/** Mutable state of a {@code log-forward} section being parsed. */
 final class LogForwardDraft {
 
-    /** HAProxy's, for what has no {@code maxconn}. */
+    /** HAProxy's default for {@code maxconn}. */
     private static final int DEFAULT_MAX_CONNECTIONS = 10;
 
     final String name;

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code log ADDRESS [len N] [format F] [sample R:S] FACILITY [LEVEL [MINLEVEL]]}, manual 3.1. */
+/** Parser for {@code log ADDRESS [len N] [format F] [sample R:S] FACILITY [LEVEL [MINLEVEL]]} (manual 3.1). */
 final class LogLines {
 
     private static final int SYSLOG_PORT = 514;
@@ -23,7 +23,7 @@ final class LogLines {
     private static final int MIN_LENGTH = 80;
     private static final int MAX_LENGTH = 65_535;
 
-    /** In syslog's order (RFC 5424 6.2.1), with HAProxy's names. */
+    /** HAProxy's facility names in syslog order (RFC 5424 section 6.2.1). */
     private static final List<String> FACILITIES =
             List.of(
                     "kern", "user", "mail", "daemon", "auth", "syslog", "lpr", "news", "uucp",
@@ -52,14 +52,14 @@ final class LogLines {
         this.load = load;
     }
 
-    /** A line as written, for the program's own lines or those it passes on. */
+    /** A parsed line, which can serve as a target for the process's own logs or for forwarded ones. */
     record Written(LogTarget target, boolean hasFormat) {
         LogTarget forwarding() {
             return hasFormat ? target : target.as(Format.AS_RECEIVED);
         }
     }
 
-    /** The destination a line names, from its address on. */
+    /** Parses a log target, starting at its address. */
     LogTarget target(Line line) throws Refusal {
         return read(line).target();
     }
@@ -96,7 +96,7 @@ final class LogLines {
         return new Written(target, format != null);
     }
 
-    /** The host name is left out unless it was asked for (manual 3.1 "log-send-hostname"). */
+    /** Returns the default format, which omits the host name unless {@code log-send-hostname} is set (manual 3.1). */
     private Format defaultFormat() {
         return load.global().logSendHostname == null ? Format.LOCAL : Format.RFC3164;
     }
@@ -140,10 +140,10 @@ final class LogLines {
         return LEVELS.indexOf(line.oneOf("log level", LEVELS));
     }
 
-    /** The level number of a line that is not sent. */
+    /** The level that suppresses a log line. */
     static final int SILENT = -1;
 
-    /** The number of a level, for {@code set-log-level}; less than silent when there is none. */
+    /** Returns the number of a {@code set-log-level} level, or a value below {@link #SILENT} for an unknown name. */
     static int levelNumber(String word) {
         String lower = word.toLowerCase(Locale.ROOT);
         if (lower.equals("silent")) {
@@ -180,7 +180,7 @@ final class LogLines {
         return number;
     }
 
-    /** One target, or after {@code global} those of that section. */
+    /** Parses one target, or returns the global targets for {@code global}. */
     List<LogTarget> targets(Line line) throws Refusal {
         return line.takeIf("global") ? load.global().logTargets : List.of(target(line));
     }

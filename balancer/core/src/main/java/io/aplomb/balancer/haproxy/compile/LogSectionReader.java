@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ring} and {@code log-forward} sections (manual 3.9 and 3.10). */
+/** Reader for {@code ring} and {@code log-forward} sections (manual 3.9 and 3.10). */
 final class LogSectionReader {
 
     /** HAProxy's tune.bufsize; a smaller ring could not hold one message. */
@@ -39,13 +39,13 @@ final class LogSectionReader {
     private final Directives directives;
     private final Registry<ServerDraft> effective = new Registry<>();
 
-    /** HAProxy reads these too, but neither checks the servers of a ring nor chooses among them. */
+    /** Server parameters that HAProxy accepts in a ring without effect: it neither checks nor balances a ring's servers. */
     private final Registry<ServerDraft> ineffective = new Registry<>();
 
     private final Registry<RingDraft> rings = new Registry<>();
     private final Registry<LogForwardDraft> forwards = new Registry<>();
 
-    /** A ring being read. */
+    /** Mutable state of a ring section. */
     private static final class RingDraft {
         private final String name;
         private String description;
@@ -145,7 +145,7 @@ final class LogSectionReader {
                     "add 'ca-file FILE', or 'verify none' where the network is trusted");
         }
         if (tls != null && endpoint instanceof EndpointSpec.Unix) {
-            throw line.error(address, "a ring speaks TLS over TCP only");
+            throw line.error(address, "a ring supports TLS over TCP only");
         }
         ConnectOptions.Source source = server.connect.source;
         ring.receivers.add(
@@ -167,7 +167,7 @@ final class LogSectionReader {
             throw line.error(
                     word,
                     "'%s' is not available for the server of a ring".formatted(word.text()),
-                    "'log-proto', 'source', 'send-proxy' and the parameters of TLS are");
+                    "supported are 'log-proto', 'source', 'send-proxy' and the TLS parameters");
         }
         handler.read(line, server);
         if (honoured == null) {
@@ -189,7 +189,7 @@ final class LogSectionReader {
         server.connect.source = source;
     }
 
-    /** There is no request that it could be taken from. */
+    /** Parses the SNI name, which must be a constant because there is no request to evaluate it on. */
     private static String constantName(Line line) throws Refusal {
         Word word = line.take("a name such as str(logs.example.org)");
         Matcher constant = CONSTANT_NAME.matcher(word.text());
@@ -200,7 +200,7 @@ final class LogSectionReader {
         return constant.group(1);
     }
 
-    /** {@code log-proto} on a server that is not a ring's. */
+    /** Handles {@code log-proto} on a server outside a ring. */
     static void misplacedProtocol(Line line) throws Refusal {
         Word at = line.last();
         boolean _ = isOctetCounting(line);
@@ -259,7 +259,8 @@ final class LogSectionReader {
             throw line.error(
                     bind.addressAt,
                     "'log-forward' with the PROXY protocol is not available",
-                    "take the lines with a 'listen' in mode tcp that accepts it, and send them here");
+                    "receive the lines with a 'listen' in mode tcp that accepts it, and"
+ + " forward them here");
         }
         return bind;
     }
@@ -269,7 +270,7 @@ final class LogSectionReader {
         BindDraft bind = parameters.ofDatagrams(line, address);
         parameters.parameters(line, bind);
         if (bind.tls.enabled) {
-            throw line.error(address, "there is no TLS over UDP", "write 'bind' for TCP");
+            throw line.error(address, "TLS is not supported over UDP", "write 'bind' for TCP");
         }
         for (EndpointSpec endpoint : bind.endpoints) {
             if (!(endpoint instanceof EndpointSpec.Inet || endpoint instanceof EndpointSpec.Host)) {

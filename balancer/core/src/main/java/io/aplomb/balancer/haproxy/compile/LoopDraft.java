@@ -5,7 +5,7 @@ import io.aplomb.base.config.Refusal;
 import java.util.List;
 import java.util.Locale;
 
-/** What a configuration being read says about the work of event loops (manual 3.2). */
+/** Mutable event loop settings of a configuration being parsed (manual 3.2). */
 final class LoopDraft {
     private static final int MAX_NICE = 1_024;
     private static final int MAX_EVENTS = 1_000_000;
@@ -59,7 +59,7 @@ final class LoopDraft {
         return line.integer("a percentage", 0, 100);
     }
 
-    /** Reads the value of {@code nice} or {@code set-nice}; loops sort their events then. */
+    /** Parses the value of {@code nice} or {@code set-nice} and enables event prioritization. */
     int nice(Line line) throws Refusal {
         prioritized = true;
         return Math.clamp(line.signed("a number from -1024 to 1024"), -MAX_NICE, MAX_NICE);

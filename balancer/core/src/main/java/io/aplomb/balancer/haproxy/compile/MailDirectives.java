@@ -9,10 +9,10 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Set;
 
-/** {@code mailers} sections and who uses them (manual 3.6 and 4.2 "email-alert"). */
+/** Reader for {@code mailers} sections and handlers for {@code email-alert} (manual 3.6 and 4.2). */
 final class MailDirectives {
 
-    /** Syslog's severities, from 0 on. */
+    /** Syslog severities, indexed by number. */
     private static final List<String> LEVELS =
             List.of("emerg", "alert", "crit", "err", "warning", "notice", "info", "debug");
 

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a section being read says about telling people by mail ({@code email-alert}). */
+/** Mutable {@code email-alert} settings of a section being parsed. */
 final class MailDraft {
 
-    /** {@code alert}, when nothing is said (manual 4.2 "email-alert level"). */
+    /** The default level, {@code alert} (manual 4.2 "email-alert level"). */
     private static final int DEFAULT_LEVEL = 1;
 
-    /** The first line of the section, its defaults included. */
+    /** The first {@code email-alert} line of the section or its defaults. */
     @Nullable Word at;
 
     @Nullable Word mailers;
@@ -52,13 +52,13 @@ final class MailDraft {
         if (at != null && !missing.isEmpty()) {
             findings.warning(
                     at,
-                    "'%s' sends no alerts: it has not all they need"
+                    "'%s' sends no alerts: its 'email-alert' settings are incomplete"
                             .formatted(proxy.section.label()),
                     "add: " + String.join(", ", missing));
         }
     }
 
-    /** Null when nobody is to be told. */
+    /** Builds the settings, or returns null if they are incomplete. */
     @Nullable MailAlerts build(Map<String, MailersDraft> sections, String ownHostName) {
         MailersDraft section = mailers == null ? null : sections.get(mailers.text());
         if (section == null || sender == null || recipient == null) {
@@ -76,7 +76,7 @@ final class MailDraft {
     /** A {@code mailers} section. */
     static final class MailersDraft {
 
-        /** When {@code timeout mail} is not given (manual 3.6). */
+        /** Default for {@code timeout mail} (manual 3.6). */
         private static final long DEFAULT_TIMEOUT_MS = 10_000;
 
         final List<MailAlerts.Mailer> mailers = new ArrayList<>();

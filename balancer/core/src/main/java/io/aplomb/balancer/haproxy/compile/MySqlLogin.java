@@ -5,10 +5,7 @@ import io.aplomb.base.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/**
- * What a check that logs in to a MySQL server sends: a name without a password, and good-bye
- * (client/server protocol, "HandshakeResponse320", "HandshakeResponse41", "COM_QUIT").
- */
+/** Packets that a MySQL health check sends: a login without a password, followed by a quit (client/server protocol, "HandshakeResponse320", "HandshakeResponse41", "COM_QUIT"). */
 final class MySqlLogin {
 
     private static final int HEADER_BYTES = 4;
@@ -16,7 +13,7 @@ final class MySqlLogin {
     private static final int SECURE_CONNECTION = 0x8000;
     private static final int MAX_PACKET_BYTES = 0x0100_8000;
 
-    /** The limit of old servers has 24 bits. */
+    /** Maximum packet size for old servers, whose field has 24 bits. */
     private static final int OLD_MAX_PACKET_BYTES = 0x01_0000;
 
     private static final byte UTF8_CHARACTERS = 0x21;
@@ -25,7 +22,7 @@ final class MySqlLogin {
 
     private MySqlLogin() {}
 
-    /** To servers from version 4.1 on. */
+    /** Returns the packets for servers of version 4.1 or later. */
     static Bytes current(String user) {
         byte[] name = Octets.of(user + "\0");
         int length = 2 * Integer.BYTES + 1 + RESERVED_BYTES + name.length + 1;
@@ -35,7 +32,7 @@ final class MySqlLogin {
         return finished(packet, name);
     }
 
-    /** To servers before version 4.1. */
+    /** Returns the packets for servers before version 4.1. */
     static Bytes old(String user) {
         byte[] name = Octets.of(user + "\0");
         ByteBuffer packet = packet(Short.BYTES + 3 + name.length + 1);
@@ -44,7 +41,7 @@ final class MySqlLogin {
         return finished(packet, name);
     }
 
-    /** Begins the client's first packet: its length in 24 bits and its number, 1. */
+    /** Starts the client's first packet with its 24-bit length and the sequence number 1. */
     private static ByteBuffer packet(int length) {
         ByteBuffer packet = ByteBuffer.allocate(HEADER_BYTES + length + QUIT.length);
         return packet.order(ByteOrder.LITTLE_ENDIAN).putInt(length | 1 << 24);

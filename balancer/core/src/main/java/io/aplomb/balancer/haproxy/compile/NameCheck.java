@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Names: each is there once, and each one used is there. */
+/** Check that every name is unique and every referenced name is defined. */
 final class NameCheck {
 
     private final Load load;
@@ -98,7 +98,7 @@ final class NameCheck {
     private void backend(ProxyDraft frontend, String directive, Word name) {
         ProxyDraft backend = backends.get(name.text());
         if (backend == null) {
-            // HAProxy's own words: people and scripts look for them.
+            // Use HAProxy's exact message, which operators and scripts search for.
             findings.unknown(
                     name,
                     "'%s': unable to find required %s: '%s'"

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How the name of a server becomes an address, being read. */
+/** Mutable DNS resolution settings of a server being parsed. */
 final class NamingDraft {
 
     private static final List<First> USUAL = List.of(new First.Last(), new First.OfSystem());
 
     @Nullable Resolvers resolvers;
 
-    /** Null as long as nobody says {@code init-addr}. */
+    /** Null unless {@code init-addr} is set. */
     @Nullable List<First> first;
 
     boolean prefersV4;
@@ -34,7 +34,7 @@ final class NamingDraft {
         return copy;
     }
 
-    /** As if {@code init-addr} ended with {@code none}. */
+    /** Appends {@code none} to {@code init-addr}. */
     void allowNone() {
         first = new ArrayList<>(first == null ? USUAL : first);
         first.add(new First.Later());
@@ -45,7 +45,7 @@ final class NamingDraft {
                 name, first(name), resolvers, prefersV4, networks, sharesAddresses, keepsWeight);
     }
 
-    /** The system's resolver knows no services. */
+    /** Returns the initial address sources. The system resolver cannot look up SRV names. */
     private List<First> first(String name) {
         if (ServerName.isService(name)) {
             return List.of(new First.Last(), new First.Later());

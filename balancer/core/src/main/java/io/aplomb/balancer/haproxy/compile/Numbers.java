@@ -3,15 +3,15 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.haproxy.value.InvalidValueException;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 
-/** Numbers inside words. */
+/** Parser for integers that are part of a token. */
 final class Numbers {
 
-    /** What {@link #integer} gives for a text that is no such number. */
+    /** The result of {@link #integer} for invalid text. */
     static final int NONE = -1;
 
     private Numbers() {}
 
-    /** The number in decimal digits, or -1 when it is none within the limits (least: 0 or more). */
+    /** Parses a decimal number, or returns {@link #NONE} if it is invalid or out of bounds. The lower bound must not be negative. */
     static int integer(String text, int least, int most) {
         try {
             return (int) SizeValue.parseInteger(text, least, most);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code [no] option ...} other than checks (manual 4.2 "option ..."). */
+/** Handlers for {@code [no] option ...}, except health checks (manual 4.2 "option ..."). */
 final class OptionDirectives {
 
     private OptionDirectives() {}
@@ -89,7 +89,7 @@ final class OptionDirectives {
         registry.onInvertible("option " + word, (line, proxy) -> connection(line, proxy, mode));
     }
 
-    /** Honoured, as old configurations have it from the days before keep-alive was safe. */
+    /** Handles {@code option httpclose} with a warning: old configurations carry it from before keep-alive was safe. */
     private static void closeBoth(Line line, ProxyDraft proxy) throws Refusal {
         connection(line, proxy, ConnectionMode.CLOSE);
         if (!line.isModified()) {
@@ -100,7 +100,7 @@ final class OptionDirectives {
         }
     }
 
-    /** Switching off the mode in force leaves keep-alive, HAProxy's default. */
+    /** Sets the connection mode. Negating the current mode restores keep-alive, HAProxy's default. */
     private static void connection(Line line, ProxyDraft proxy, ConnectionMode mode)
             throws Refusal {
         line.end();
@@ -130,7 +130,7 @@ final class OptionDirectives {
         Word time = line.take("a time such as 30s");
         long timeMs = line.value(time, TimeValue::parseMs);
         if (timeMs == 0) {
-            throw line.error(time, "requests cannot be held for no time", "use: no option hold");
+            throw line.error(time, "the hold time cannot be zero", "use: no option hold");
         }
         int requests = Holding.DEFAULT_REQUESTS;
         long bytes = Holding.DEFAULT_BYTES;

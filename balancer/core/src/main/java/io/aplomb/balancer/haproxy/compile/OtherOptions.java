@@ -8,12 +8,12 @@ import io.aplomb.base.config.Word;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Options of {@code bind} and {@code server} lines that have no effect; the table knows them. */
+/** Handling of {@code bind} and {@code server} options that are in the keyword table but have no effect. */
 final class OtherOptions {
 
     private OtherOptions() {}
 
-    /** Passes over the arguments of an option that was reported by the check of keywords. */
+    /** Skips the arguments of an option that the keyword check has already reported. */
     static void skip(Line line, Word word, Scope scope, Set<String> handled) throws Refusal {
         @Nullable Keyword keyword = KeywordTable.standard().find(scope, word.text()).orElse(null);
         if (keyword == null) {

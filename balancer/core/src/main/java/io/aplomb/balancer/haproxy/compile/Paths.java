@@ -6,7 +6,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Files a configuration names: where they are and whether they are there. */
+/** Resolution and existence checks for the files that a configuration refers to. */
 final class Paths {
 
     private final RelativeFiles files;
@@ -15,17 +15,17 @@ final class Paths {
         this.files = files;
     }
 
-    /** Has relative paths begin somewhere else; null for where the program was started. */
+    /** Sets the base directory of relative paths; null for the working directory. */
     void beginAt(@Nullable String directory) {
         files.beginAt(directory);
     }
 
-    /** Where relative paths begin. */
+    /** Returns the base directory of relative paths. */
     @Nullable String directory() {
         return files.directory();
     }
 
-    /** The next word as the path of a file that exists. */
+    /** Parses the next token as the path of an existing file. */
     String file(Line line, @Nullable String base, String expected) throws Refusal {
         Word word = line.take(expected);
         String path = resolved(base, word.text());
@@ -33,7 +33,7 @@ final class Paths {
         return path;
     }
 
-    /** Refuses a word whose file does not exist. */
+    /** Fails if the file does not exist. */
     void check(Line line, Word word, String path, String expected) throws Refusal {
         if (files.kindAt(path) != FileResolver.Kind.FILE) {
             refuseIfDenied(line, word, path);
@@ -41,7 +41,7 @@ final class Paths {
         }
     }
 
-    /** The next word as the path of a file or directory that exists. */
+    /** Parses the next token as the path of an existing file or directory. */
     String fileOrDirectory(Line line, @Nullable String base, String expected) throws Refusal {
         Word word = line.take(expected);
         String path = resolved(base, word.text());
@@ -53,7 +53,7 @@ final class Paths {
         return path;
     }
 
-    /** The next word as what {@code ca-file} takes: a file, a directory, or the machine's own. */
+    /** Parses the argument of {@code ca-file}: a file, a directory or the system trust store. */
     String authorities(Line line, @Nullable String base) throws Refusal {
         return line.takeIf(CertificateSearch.SYSTEM_CA)
                 ? CertificateSearch.SYSTEM_CA
@@ -65,7 +65,8 @@ final class Paths {
             throw line.error(
                     word,
                     "cannot read '%s': Permission denied".formatted(path),
-                    "let the 'user' of the process read it, or restart; only in master mode does root read for a reload");
+                    "make it readable by the 'user' of the process, or restart; a reload"
+ + " reads files as root only in master mode");
         }
     }
 
@@ -73,7 +74,7 @@ final class Paths {
         return files.kindAt(path) != FileResolver.Kind.ABSENT;
     }
 
-    /** The bytes of the file a word names. */
+    /** Reads the file that the token names. */
     Bytes bytes(Line line, Word word) throws Refusal {
         return switch (files.read(word.text())) {
             case FileResolver.Content.Octets(Bytes bytes) -> bytes;
@@ -82,12 +83,12 @@ final class Paths {
         };
     }
 
-    /** Where a path of the configuration leads. */
+    /** Resolves a path against an optional base directory and the default path. */
     String resolved(@Nullable String base, String path) {
         return files.located(base == null || path.startsWith("/") ? path : base + "/" + path);
     }
 
-    /** As {@link FileResolver#address}. */
+    /** Delegates to {@link FileResolver#address}. */
     @Nullable String address(String host) {
         return files.address(host);
     }

@@ -8,7 +8,7 @@ import io.aplomb.base.config.Refusal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The actions that change maps and the files of ACLs (manual 4.2 "http-request set-map"). */
+/** Parsers for the actions that modify maps and ACL files (manual 4.2 "http-request set-map"). */
 final class PatternActions {
 
     private final Load load;

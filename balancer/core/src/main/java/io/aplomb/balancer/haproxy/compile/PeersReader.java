@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code peers} sections (manual 3.5). */
+/** Reader for {@code peers} sections (manual 3.5). */
 final class PeersReader {
 
     private final Load load;
@@ -56,7 +56,8 @@ final class PeersReader {
 
     void read(Section section) {
         Draft draft = new Draft(section, localPeer());
-        // The server line of this machine has no address: it may stand before its bind line.
+        // Parse bind lines first: the local server line has no address and may precede its bind
+        // line.
         Comparator<Statement> bindsFirst =
                 Comparator.comparing(each -> !each.words().getFirst().text().endsWith("bind"));
         for (Statement statement : section.statements().stream().sorted(bindsFirst).toList()) {
@@ -69,9 +70,9 @@ final class PeersReader {
                     .warning(
                             section.position(),
                             section.keyword().width(),
-                            "no peer of '%s' is named '%s' as this machine: its tables are not shared"
+                            "no peer of '%s' has this machine's name '%s': its tables are not shared"
                                     .formatted(section.label(), draft.localPeer),
-                            "name one so, or say 'localpeer NAME' in global or -L NAME");
+                            "give a peer that name, or set 'localpeer NAME' in global or -L NAME");
         }
     }
 
@@ -100,12 +101,13 @@ final class PeersReader {
     private void peer(Line line, Draft draft) throws Refusal {
         Word name = line.take("a name");
         if (draft.peers.stream().anyMatch(peer -> peer.name().equals(name.text()))) {
-            throw line.error(name, "peer '%s' is there twice".formatted(name.text()));
+            throw line.error(name, "duplicate peer '%s'".formatted(name.text()));
         }
         boolean local = name.text().equals(draft.localPeer);
         Bind own = draft.bind;
         if (!local && own != null && !line.hasNext()) {
-            // Meant for the machine of that name; that this one is no peer is said at the end.
+            // The line is meant for the host of that name. A missing local peer is reported after
+            // the section.
             return;
         }
         EndpointSpec endpoint;
@@ -129,7 +131,7 @@ final class PeersReader {
         if (!ServerCheckup.hasFixedPort(endpoint)) {
             line.advice(
                     address,
-                    "a peer without a port cannot be called; it can only call this one",
+                    "a peer without a port cannot be connected to; it can only connect to this one",
                     "write: ADDRESS:PORT");
         }
         return endpoint;
@@ -143,7 +145,7 @@ final class PeersReader {
         draft.tables.add(table);
     }
 
-    /** A {@code peers} section being read. */
+    /** Mutable state of a {@code peers} section. */
     private static final class Draft {
         private final Section section;
         private final String localPeer;
@@ -160,7 +162,7 @@ final class PeersReader {
             this.localPeer = localPeer;
         }
 
-        /** The one way in, with what {@code default-bind} said of it. */
+        /** Returns the section's single listener, including any {@code default-bind} settings. */
         BindDraft listening(Word at, GlobalDraft global) {
             if (listening == null) {
                 listening = new BindDraft(at, List.of(), global);

@@ -6,7 +6,7 @@ import io.aplomb.balancer.model.PersistRule;
 import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 
-/** {@code force-persist}, {@code ignore-persist} and {@code persist rdp-cookie} (manual 4.2). */
+/** Handlers for {@code force-persist}, {@code ignore-persist} and {@code persist rdp-cookie} (manual 4.2). */
 final class PersistDirectives {
 
     private static final String DEFAULT_RDP_COOKIE = "msts";
@@ -33,7 +33,7 @@ final class PersistDirectives {
         proxy.backend.persistRules.add(new PersistRule(kind, condition));
     }
 
-    /** {@code persist rdp-cookie(NAME)}: the name stands in the word itself. */
+    /** Handles {@code persist rdp-cookie(NAME)}, where the name is part of the keyword token. */
     private static void rdpCookie(Line line, ProxyDraft proxy) throws Refusal {
         Word word = line.last();
         int open = word.text().indexOf('(');

@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.HealthCheck;
 
-/** Checks by a program of the administrator's own (manual 4.2 "option external-check"). */
+/** Handlers for health checks that run an external program (manual 4.2 "option external-check"). */
 final class ProgramCheckDirectives {
 
     private ProgramCheckDirectives() {}
@@ -28,7 +28,7 @@ final class ProgramCheckDirectives {
                                 GlobalDirectives.only(line, "directories such as /usr/bin:/bin"));
     }
 
-    /** Whether the program may run, and is there at all. */
+    /** Checks that external checks are allowed and that a command is set. */
     static void check(ProxyDraft proxy, GlobalDraft global, Findings findings) {
         if (proxy.backend.check.kind != HealthCheck.Kind.PROGRAM) {
             return;
@@ -43,7 +43,7 @@ final class ProgramCheckDirectives {
         if (proxy.backend.check.command == null) {
             findings.error(
                     Findings.nameOf(proxy.section),
-                    "'%s' is checked by a program, but by which?".formatted(proxy.section.label()),
+                    "'%s' is checked by a program, but no command is set".formatted(proxy.section.label()),
                     "add: external-check command PROGRAM");
         }
     }

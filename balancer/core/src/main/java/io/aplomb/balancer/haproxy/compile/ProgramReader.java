@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code program} sections (manual 3.7). */
+/** Reader for {@code program} sections (manual 3.7). */
 final class ProgramReader {
     private final Load load;
     private final Directives directives;
@@ -59,7 +59,7 @@ final class ProgramReader {
                 section, load.global().lifecycle.programs.put(section.name(), program) != null);
     }
 
-    /** Null for the proxy's own. There is no master process that would have stayed root. */
+    /** Parses a user or group, returning null if it is the proxy's own. Another account requires a root proxy, because no master process retains root. */
     private @Nullable String account(Line line, @Nullable String own) throws Refusal {
         Word name = line.take("a name");
         if (name.text().equals(own)) {

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks of named protocols, as scripts of what is sent and expected (manual 4.2 "option ..."). */
+/** Built-in protocol checks, defined as send/expect scripts (manual 4.2 "option ..."). */
 final class ProtocolChecks {
 
     /** An LDAPv3 bind request without name and password (RFC 4511 4.2). */
@@ -61,7 +61,7 @@ final class ProtocolChecks {
         on(registry, "option ssl-hello-chk", this::sslHello);
     }
 
-    /** Reads the arguments of one protocol into its script. */
+    /** Parser that turns one protocol's arguments into its script. */
     @FunctionalInterface
     private interface Script {
         List<CheckStep> read(Line line) throws Refusal;
@@ -121,7 +121,7 @@ final class ProtocolChecks {
                 null, false, text(pattern), minBytes, null, "L7STS", null, words, words, code);
     }
 
-    /** Any server of TLS answers a hello with a handshake record or an alert. */
+    /** Returns the script of {@code ssl-hello-chk}. Any TLS server replies to a hello with a handshake record or an alert. */
     private List<CheckStep> sslHello(Line line) {
         return List.of(
                 new CheckStep.Send(null, SslHello.octets()),
@@ -172,7 +172,7 @@ final class ProtocolChecks {
         boolean old =
                 line.hasNext()
                         && line.oneOf("protocol", List.of("post-41", "pre-41")).equals("pre-41");
-        // As HAProxy does, the login does not wait for the greeting.
+        // As in HAProxy, send the login without waiting for the greeting.
         return List.of(
                 CheckStep.Connect.byDefault(true),
                 new CheckStep.Send(null, old ? MySqlLogin.old(user) : MySqlLogin.current(user)),

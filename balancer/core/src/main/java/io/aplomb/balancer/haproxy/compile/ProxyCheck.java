@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** One proxy section as a whole: what does not go together or is dangerous. */
+/** Check of one proxy section for inconsistent or dangerous settings. */
 final class ProxyCheck {
 
     private final ProxyDraft proxy;
@@ -48,7 +48,7 @@ final class ProxyCheck {
         }
     }
 
-    /** HAProxy's own warning: without these, dead peers hold connections for ever. */
+    /** Warns, as HAProxy does, about missing timeouts, without which dead peers hold connections forever. */
     private void timeouts() {
         List<String> missing = new ArrayList<>();
         if (proxy.hasFrontend() && !proxy.timeouts.isSet(TimeoutKind.CLIENT)) {
@@ -76,7 +76,7 @@ final class ProxyCheck {
         if (!proxy.frontend.listens) {
             findings.warning(
                     name,
-                    "'%s' listens nowhere".formatted(proxy.section.label()),
+                    "'%s' has no 'bind' line".formatted(proxy.section.label()),
                     "add for example: bind *:80");
         }
         boolean serves =
@@ -126,7 +126,7 @@ final class ProxyCheck {
         }
     }
 
-    /** In mode tcp these wait for a message that is never read. */
+    /** Warns about settings that need an HTTP message, which is never parsed in TCP mode. */
     private void httpOnly() {
         Word rule = proxy.rules.httpRuleAt;
         if (rule != null) {
@@ -203,7 +203,7 @@ final class ProxyCheck {
         if (admin != null && open) {
             findings.warning(
                     admin,
-                    "whoever meets this condition can stop servers, without a password",
+                    "any client that meets this condition can stop servers, without a password",
                     "add: stats auth USER:PASSWORD");
         } else if (open && proxy.hasFrontend() && !proxy.stats.replacesProtected) {
             findings.notice(
@@ -223,14 +223,12 @@ final class ProxyCheck {
         if (!backend.dynamicCookie) {
             findings.advice(
                     name,
-                    "no server of '%s' has a cookie value: its 'cookie' line keeps nobody on a"
-                                    .formatted(proxy.section.label())
-                            + " server",
+                    "no server of '%s' has a cookie value: its 'cookie' line has no effect".formatted(proxy.section.label()),
                     "add to each server: cookie VALUE");
         } else if (backend.dynamicCookieKey == null) {
             findings.warning(
                     name,
-                    "the dynamic cookies of '%s' have no secret: they keep nobody on a server"
+                    "the dynamic cookies of '%s' have no secret: they provide no persistence"
                             .formatted(proxy.section.label()),
                     "add: dynamic-cookie-key SECRET");
         }

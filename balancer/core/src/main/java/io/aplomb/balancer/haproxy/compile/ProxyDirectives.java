@@ -6,7 +6,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** What every proxy section may say about itself: mode, state, limits (manual 4.2). */
+/** Handlers for the general proxy directives: mode, state and limits (manual 4.2). */
 final class ProxyDirectives {
 
     private static final int MAX_CONNECTIONS = 10_000_000;
@@ -64,7 +64,7 @@ final class ProxyDirectives {
                     case "health" -> {
                         line.warning(
                                 word,
-                                "'mode health' is gone since HAProxy 2.4",
+                                "'mode health' was removed in HAProxy 2.4",
                                 "write: mode http and http-request return status 200");
                         yield Proxy.Mode.HEALTH;
                     }

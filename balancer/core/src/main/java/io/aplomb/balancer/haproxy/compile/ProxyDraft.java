@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code defaults}, {@code frontend}, {@code backend} or {@code listen} section being read. */
+/** Mutable state of a {@code defaults}, {@code frontend}, {@code backend} or {@code listen} section being parsed. */
 final class ProxyDraft {
 
     final Section section;
@@ -37,7 +37,7 @@ final class ProxyDraft {
     @Nullable StickTableSpec stickTable;
     @Nullable Word stickTablePosition;
 
-    /** A section that inherits nothing. */
+    /** Creates a section that inherits nothing. */
     ProxyDraft(Section section) {
         this.section = section;
         this.acls = new AclTable();
@@ -52,7 +52,7 @@ final class ProxyDraft {
         this.backend = new BackendDraft();
     }
 
-    /** A section with the settings of its defaults (manual 4). */
+    /** Creates a section that inherits from its defaults (manual 4). */
     ProxyDraft(Section section, ProxyDraft defaults) {
         this.section = section;
         this.acls = new AclTable();
@@ -74,10 +74,7 @@ final class ProxyDraft {
         this.backend = defaults.backend.copy();
     }
 
-    /**
-     * For a {@code stats} line to change. As in HAProxy, the first one drops all that the defaults
-     * say of the page.
-     */
+    /** Returns the statistics settings for a {@code stats} line to modify. As in HAProxy, the first such line discards all inherited ones. */
     StatsDraft ownStats() {
         if (statsInherited) {
             statsInherited = false;
@@ -106,7 +103,7 @@ final class ProxyDraft {
         return mode == Proxy.Mode.HTTP;
     }
 
-    /** In HTTP mode from the start, or after {@code switch-mode}. */
+    /** Returns whether the section is in HTTP mode, from the start or after {@code switch-mode}. */
     boolean readsHttp() {
         return isHttp()
                 || rules.tcpRequestContent.stream()

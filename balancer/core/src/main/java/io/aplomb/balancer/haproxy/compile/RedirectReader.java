@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code redirect location|prefix|scheme TARGET ...}, as a line and as an action (manual 4.2). */
+/** Parser for {@code redirect location|prefix|scheme TARGET ...}, as a directive or an action (manual 4.2). */
 final class RedirectReader {
 
     private static final Set<Integer> CODES = Set.of(301, 302, 303, 307, 308);
@@ -33,12 +33,7 @@ final class RedirectReader {
         this.load = load;
     }
 
-    /**
-     * Reads one, up to the condition.
-     *
-     * @param point null when the target is taken as it is written, as the {@code redirect} line
-     *     does
-     */
+    /** Parses a redirect, up to its condition. @param point null to treat the target as a literal, as the {@code redirect} directive does */
     Redirect read(Line line, @Nullable UsePoint point) throws Refusal {
         Redirect.@Nullable Kind kind = null;
         Word target = line.keyword();

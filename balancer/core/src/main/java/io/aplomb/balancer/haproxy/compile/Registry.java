@@ -9,15 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The directives of a kind of section and who reads them. Keywords of several words ({@code timeout
- * client}) are found before those of fewer.
- *
- * @param <D> the draft the directives fill
- */
+/** Registry of the directive handlers for one kind of section. The longest keyword wins, such as {@code timeout client} over {@code timeout}. @param <D> the draft that the directives fill */
 final class Registry<D> {
 
-    /** Words in the longest keyword: {@code capture request header}. */
+    /** Number of tokens in the longest keyword, {@code capture request header}. */
     private static final int MAX_KEYWORD_WORDS = 3;
 
     private final Map<String, Handler<D>> handlers = new HashMap<>();
@@ -28,23 +23,23 @@ final class Registry<D> {
         return this;
     }
 
-    /** A directive that may stand after {@code no} or {@code default}. */
+    /** Registers a directive that may be prefixed with {@code no} or {@code default}. */
     Registry<D> onInvertible(String keyword, Handler<D> handler) {
         invertible.add(keyword);
         return on(keyword, handler);
     }
 
-    /** Who reads the parameter of that name. */
+    /** Returns the handler for this keyword, or null. */
     @Nullable Handler<D> named(String keyword) {
         return handlers.get(keyword);
     }
 
-    /** Every keyword that has a handler, sorted. */
+    /** Returns all keywords that have a handler, sorted. */
     Set<String> keywords() {
         return new TreeSet<>(handlers.keySet());
     }
 
-    /** Finds who reads this line and takes the keyword's words from it; null when nobody does. */
+    /** Finds the line's handler and consumes its keyword. Returns null if there is none. */
     @Nullable Handler<D> handlerOf(Line line) throws Refusal {
         int words = Math.min(MAX_KEYWORD_WORDS, line.words().size());
         for (int count = words; count > 0; count--) {

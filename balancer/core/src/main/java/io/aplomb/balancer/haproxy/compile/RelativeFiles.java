@@ -3,22 +3,19 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.value.Octets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The files of a configuration, whose relative paths begin where {@code default-path} says (manual
- * 3.1). For the thread that loads.
- */
+/** File resolver that resolves relative paths against {@code default-path} (manual 3.1). Confined to the loading thread. */
 final class RelativeFiles implements FileResolver {
 
     private final FileResolver files;
 
-    /** Null for the directory the program was started in. */
+    /** Null for the working directory. */
     private @Nullable String directory;
 
     RelativeFiles(FileResolver files) {
         this.files = files;
     }
 
-    /** From now on relative paths begin there. */
+    /** Sets the base directory for subsequent relative paths. */
     void beginAt(@Nullable String newDirectory) {
         directory = newDirectory;
     }
@@ -27,7 +24,7 @@ final class RelativeFiles implements FileResolver {
         return directory;
     }
 
-    /** The path as the program can use it later: in Unicode, where the configuration has octets. */
+    /** Resolves a path and decodes it from the configuration's byte string to Unicode. */
     String located(String path) {
         String name = Octets.decodeUtf8(path);
         return directory == null || name.startsWith("/")
@@ -35,12 +32,12 @@ final class RelativeFiles implements FileResolver {
                 : Octets.decodeUtf8(directory) + "/" + name;
     }
 
-    /** What is at a path that was {@link #located} before. */
+    /** Returns the kind of file at a path returned by {@link #located}. */
     Kind kindAt(String path) {
         return files.kind(path);
     }
 
-    /** Whether a path that was {@link #located} before is closed to this user. */
+    /** Returns whether permission is denied for a path returned by {@link #located}. */
     boolean isDeniedAt(String path) {
         return files.read(path) instanceof Content.Unreadable(String reason)
                 && reason.equals("Permission denied");

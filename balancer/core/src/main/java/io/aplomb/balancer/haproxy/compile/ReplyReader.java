@@ -12,10 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads an answer: {@code [status N] [content-type T] [BODY] [hdr NAME FORMAT]...} (manual 4.2
- * "http-request return").
- */
+/** Parser for a response specification: {@code [status N] [content-type T] [BODY] [hdr NAME FORMAT]...} (manual 4.2 "http-request return"). */
 final class ReplyReader {
 
     private static final int LEAST_STATUS = 200;
@@ -42,11 +39,7 @@ final class ReplyReader {
         this.errors = errors;
     }
 
-    /**
-     * Reads one, up to the condition.
-     *
-     * @param plain the body when none is given
-     */
+    /** Parses a response, up to the condition. @param plain the default body */
     Reply read(Line line, int defaultStatus, Reply.Body plain, UsePoint point) throws Refusal {
         Reading reading = new Reading(line, point, defaultStatus);
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
@@ -60,9 +53,7 @@ final class ReplyReader {
         private final UsePoint point;
         private int status;
 
-        /**
-         * Without a body given, {@code status} alone means none, {@code deny_status} the usual one.
-         */
+        /** Whether {@code status} was used, which implies no default body, unlike {@code deny_status}. */
         private boolean bare;
 
         private @Nullable String contentType;
@@ -101,7 +92,7 @@ final class ReplyReader {
 
         private void body(Word word) throws Refusal {
             if (body != null) {
-                throw line.error(word, "the answer has two bodies");
+                throw line.error(word, "the response has two bodies");
             }
             bodyAt = word;
             body =
@@ -109,7 +100,7 @@ final class ReplyReader {
                         case "default-errorfiles" -> new Reply.Body.DefaultErrors();
                         case "errorfile" -> raw(line.take("a file"));
                         case "errorfiles" -> {
-                            // Looked up at the end: the status may still follow.
+                            // Looked up at the end, because the status may still follow.
                             groupName = line.take("an 'http-errors' section");
                             yield new Reply.Body.Empty();
                         }
@@ -122,7 +113,7 @@ final class ReplyReader {
                                         load.expressions()
                                                 .format(line, line.take("a log format"), point));
                         case "lf-file" -> computedFile(line.take("a file"));
-                        default -> throw line.unknown(word, "parameter of the answer", WORDS);
+                        default -> throw line.unknown(word, "response parameter", WORDS);
                     };
         }
 
@@ -143,7 +134,7 @@ final class ReplyReader {
             }
             line.warning(
                     name,
-                    "http-errors '%s' has no status %d: the answer has no body"
+                    "http-errors '%s' has no status %d: the response has no body"
                             .formatted(name.text(), status),
                     "add an errorfile for it there");
             return new Reply.Body.Empty();
@@ -164,14 +155,14 @@ final class ReplyReader {
             if (payload && contentType == null && bodyAt != null) {
                 throw line.error(
                         bodyAt,
-                        "the answer has a body and no content type",
+                        "the response has a body and no content type",
                         "write before it: content-type text/plain");
             }
             if (chosen instanceof Reply.Body.DefaultErrors
                     && !ErrorDirectives.STATUSES.contains(status)) {
                 line.warning(
                         line.keyword(),
-                        "no error file can be given for status %d: its answer has no body"
+                        "no error file can be given for status %d: its response has no body"
                                 .formatted(status));
                 chosen = new Reply.Body.Empty();
             }

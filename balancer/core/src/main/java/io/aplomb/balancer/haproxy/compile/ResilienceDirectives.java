@@ -5,7 +5,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** {@code option outlier-ejection}, {@code option circuit-breaker}, {@code option retry-budget}. */
+/** Handlers for {@code option outlier-ejection}, {@code option circuit-breaker} and {@code option retry-budget}. */
 final class ResilienceDirectives {
     private static final int MAX_COUNT = 1_000_000;
 
@@ -106,11 +106,11 @@ final class ResilienceDirectives {
         return new Resilience.Budget(share, retries, windowMs);
     }
 
-    /** The next word as a time above zero. */
+    /** Parses the next token as a positive time. */
     static long positiveTimeMs(Line line) throws Refusal {
         long timeMs = line.timeMs("a time such as 10s");
         if (timeMs == 0) {
-            throw line.error(line.last(), "this time cannot be zero", "write such as 10s");
+            throw line.error(line.last(), "this time cannot be zero", "write for example 10s");
         }
         return timeMs;
     }

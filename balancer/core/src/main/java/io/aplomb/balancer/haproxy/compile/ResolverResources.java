@@ -6,7 +6,7 @@ import io.aplomb.base.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Pattern files and maps, from where all files of a configuration come. */
+/** Adapter that reads pattern files and maps through the configuration's {@link FileResolver}. */
 record ResolverResources(FileResolver files) implements SampleResources {
 
     /** HAProxy reads a line up to its first CR or NUL. */
@@ -15,7 +15,7 @@ record ResolverResources(FileResolver files) implements SampleResources {
     @Override
     public @Nullable List<String> lines(String path) {
         if (path.startsWith("virt@")) {
-            return List.of(); // a map without a file, filled while it runs (since 3.1)
+            return List.of(); // a virtual map has no file and is filled at run time (since 3.1)
         }
         return switch (files.read(path)) {
             case FileResolver.Content.Octets(Bytes bytes) ->

@@ -14,17 +14,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** {@code resolvers} sections (manual 5.3.2). */
+/** Reader for {@code resolvers} sections (manual 5.3.2). */
 final class ResolversReader {
 
     private static final String SYSTEM_FILE = "/etc/resolv.conf";
 
-    /** What the section is called that is there without being written. */
+    /** Name of the implicit section. */
     static final String DEFAULT_NAME = "default";
 
     private static final int DNS_PORT = 53;
 
-    /** RFC 6891, section 6.2.3: less is taken as this. */
+    /** Minimum UDP payload size (RFC 6891, section 6.2.3). */
     private static final int LEAST_PAYLOAD = 512;
 
     private static final int MOST_PAYLOAD = 65_535;
@@ -52,7 +52,7 @@ final class ResolversReader {
         registry.on(
                 "accepted_payload_size",
                 (line, draft) ->
-                        draft.payload = line.integer("octets", LEAST_PAYLOAD, MOST_PAYLOAD));
+                        draft.payload = line.integer("a number of bytes", LEAST_PAYLOAD, MOST_PAYLOAD));
     }
 
     Set<String> keywords() {
@@ -84,7 +84,7 @@ final class ResolversReader {
         if (periodMs == 0) {
             line.warning(
                     line.last(),
-                    "name servers are not asked without a pause: 1s is used",
+                    "this time cannot be zero: 1s is used",
                     "write: 1s");
             return DEFAULT_PERIOD_MS;
         }
@@ -105,12 +105,12 @@ final class ResolversReader {
                         name, address, port == 0 ? DNS_PORT : port, at.text().startsWith("tcp")));
         while (at.text().startsWith("tcp") && line.hasNext()) {
             line.oneOf("parameter", List.of("maxconn", "pool-max-conn", "pool-purge-delay"));
-            line.notice(line.last(), "without effect: each question has a connection of its own");
+            line.notice(line.last(), "no effect: each query uses its own connection");
             line.take("a value");
         }
     }
 
-    /** The section {@code default} where the configuration has none: the system's name servers. */
+    /** Returns the implicit {@code default} section, which uses the system's name servers. */
     static Resolvers ofSystem(Load load, Line line) throws Refusal {
         Draft draft = new Draft();
         draft.nameServers.addAll(systemServers(load, line));
@@ -152,7 +152,7 @@ final class ResolversReader {
         }
     }
 
-    /** A section being read; HAProxy 2.6's defaults at first. */
+    /** Mutable state of a section, initialized to the defaults of HAProxy 2.6. */
     private static final class Draft {
         private final List<NameServer> nameServers = new ArrayList<>();
         private int tries = 3;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rule sets of a section being read, those of its defaults first. */
+/** Mutable rule sets of a section being parsed, with inherited rules first. */
 final class RulesDraft {
 
     final List<Rule<TcpAction>> tcpRequestConnection = new ArrayList<>();
@@ -25,7 +25,7 @@ final class RulesDraft {
     final List<TraceFilter> traces = new ArrayList<>();
     long inspectDelayMs;
 
-    /** The first rule that only HTTP mode can run. */
+    /** The first rule that requires HTTP mode. */
     @Nullable Word httpRuleAt;
 
     long responseInspectDelayMs;
@@ -45,7 +45,7 @@ final class RulesDraft {
         return copy;
     }
 
-    /** The {@code strict-mode} of a defaults section ends with its rules. */
+    /** Copies inherited rules. A {@code strict-mode} setting in the defaults ends with those rules. */
     private static void inherit(List<Rule<HttpAction>> defaults, List<Rule<HttpAction>> own) {
         own.addAll(defaults);
         if (defaults.stream().anyMatch(rule -> rule.action() instanceof HttpAction.StrictMode)) {
@@ -55,7 +55,7 @@ final class RulesDraft {
         }
     }
 
-    /** The {@code tcp-*} and {@code http-*} rules. */
+    /** Returns the {@code tcp-*} and {@code http-*} rules. */
     Stream<Rule<?>> all() {
         return Stream.of(
                         tcpRequestConnection,

@@ -8,10 +8,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a {@code server} line being read says of the PROXY protocol. */
+/** Mutable PROXY protocol settings of a {@code server} line being parsed. */
 final class SendProxyDraft {
 
-    // Each is switched on and off by itself; with both, version 2 is sent.
+    // Each version is toggled independently. If both are on, version 2 is sent.
     boolean v1;
     boolean v2;
     final Set<Detail> details = EnumSet.noneOf(Detail.class);

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Parameters of a {@code server} line about the PROXY protocol (manual 5.2). */
+/** Handlers for the PROXY protocol parameters of a {@code server} line (manual 5.2). */
 final class SendProxyParameters {
 
     private static final int MAX_TYPE = 255;
@@ -68,7 +68,7 @@ final class SendProxyParameters {
         }
     }
 
-    /** {@code set-proxy-v2-tlv-fmt(TYPE) FORMAT}. */
+    /** Handles {@code set-proxy-v2-tlv-fmt(TYPE) FORMAT}. */
     private void field(Line line, ServerDraft server) throws Refusal {
         Word at = line.last();
         String text = at.text().substring(at.text().indexOf('(') + 1).replace(")", "");
@@ -76,7 +76,7 @@ final class SendProxyParameters {
         try {
             type = Integer.decode(text);
         } catch (NumberFormatException notANumber) {
-            // said below
+            // reported below
         }
         if (type < 0 || type > MAX_TYPE) {
             throw line.error(

@@ -8,7 +8,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The check parameters of a {@code server} line being read; HAProxy 2.6's defaults at first. */
+/** Mutable check parameters of a {@code server} line being parsed, initialized to the defaults of HAProxy 2.6. */
 final class ServerCheckDraft {
 
     boolean enabled;
@@ -22,13 +22,13 @@ final class ServerCheckDraft {
     int rise = 2;
     int fall = 3;
 
-    /** Null: as the traffic, when the check goes to the same place. */
+    /** Null to follow the traffic setting, provided that the check uses the same address and port. */
     @Nullable Boolean overTls;
 
     @Nullable String sni;
     boolean sendProxy;
 
-    /** Null: as the traffic. */
+    /** Null to use the traffic's protocol. */
     Server.@Nullable Protocol protocol;
 
     List<String> alpn = List.of();
@@ -86,11 +86,7 @@ final class ServerCheckDraft {
         return copy;
     }
 
-    /**
-     * @param own settings of TLS that only checks use
-     * @param proxied whether the place that is checked gets a PROXY header with the traffic
-     * @param traffic what the traffic speaks
-     */
+    /** Builds the settings. @param own the TLS settings if only checks use TLS @param proxied whether traffic to the checked address carries a PROXY header @param traffic the traffic's protocol */
     ServerCheck build(
             boolean tls, @Nullable TlsClient own, boolean proxied, Server.Protocol traffic) {
         return new ServerCheck(
@@ -118,7 +114,7 @@ final class ServerCheckDraft {
                 maxFails > 0 ? new ServerCheck.FailureLimit(maxFails, failTimeoutMs) : null);
     }
 
-    /** Where nothing else is said the agent is at {@code addr} and {@code port} (manual 5.2). */
+    /** Returns the agent settings. The agent defaults to {@code addr} and {@code port} (manual 5.2). */
     ServerCheck.Agent agent() {
         return new ServerCheck.Agent(
                 agentAddress == null ? address : agentAddress,

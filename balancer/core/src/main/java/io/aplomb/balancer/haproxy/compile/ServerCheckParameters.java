@@ -10,12 +10,12 @@ import io.aplomb.base.net.IpAddress;
 import java.util.List;
 import java.util.Map;
 
-/** The check parameters of a {@code server} line (manual 5.2). */
+/** Handlers for the check parameters of a {@code server} line (manual 5.2). */
 final class ServerCheckParameters {
 
     private static final int MAX_PORT = 65_535;
 
-    /** {@code rise 99999999} is how a server is kept from coming back. Rise and fall are added. */
+    /** Limit for rise and fall, whose sum must not overflow. Operators use {@code rise 99999999} to keep a server from coming back. */
     private static final int MAX_COUNT = Integer.MAX_VALUE / 2;
 
     private static final Map<String, ServerCheck.Observe> OBSERVE =
@@ -128,7 +128,8 @@ final class ServerCheckParameters {
                 "agent-addr",
                 (line, server) -> {
                     Word word = line.take("an address");
-                    // It has no port, so the last colon of an IPv6 address is the address's.
+                    // The value has no port, so the last colon of an IPv6 address belongs to the
+                    // address.
                     IpAddress ip = IpAddress.parse(word.text());
                     server.check.agentAddress =
                             ip == null

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of one backend: names, ids, tracking, TLS, checks that do not fit. */
+/** Check of one backend's servers: names, IDs, tracking, TLS and inconsistent health checks. */
 final class ServerCheckup {
 
     private final Load load;
@@ -40,7 +40,7 @@ final class ServerCheckup {
             if (names.putIfAbsent(server.name, server) != null) {
                 findings.error(
                         at,
-                        "server '%s' is there twice in '%s'"
+                        "duplicate server '%s' in '%s'"
                                 .formatted(server.name, proxy.section.label()),
                         "give it another name");
             }
@@ -58,7 +58,7 @@ final class ServerCheckup {
             if (server.isService() && server.naming.resolvers == null) {
                 findings.error(
                         at,
-                        "server '%s' is named by SRV records, and nobody is asked for them"
+                        "server '%s' is named by SRV records, but has no resolvers"
                                 .formatted(server.name),
                         "add: resolvers NAME");
             }
@@ -71,7 +71,7 @@ final class ServerCheckup {
         useless();
     }
 
-    /** What can be said of a server without knowing the others. */
+    /** Runs the checks that do not depend on other servers. */
     void checkAlone(ServerDraft server) {
         Word at = Check.present(server.nameAt, "name of a server");
         tls(server, at);
@@ -136,7 +136,7 @@ final class ServerCheckup {
         }
     }
 
-    /** One at 0.0.0.0 fails its checks until a command tells it where it is. */
+    /** Returns whether the server is at 0.0.0.0, where it fails its checks until a command sets its address. */
     private static boolean awaitsAddress(ServerDraft server) {
         return server.check.address == null
                 && server.endpoint instanceof EndpointSpec.Inet(IpAddress address, int _)
@@ -161,7 +161,7 @@ final class ServerCheckup {
                 && !proxy.backend.servers.isEmpty()) {
             findings.notice(
                     Findings.nameOf(proxy.section),
-                    "a kind of check is chosen, but no server of '%s' says 'check'"
+                    "a check type is set, but no server of '%s' has 'check'"
                             .formatted(proxy.section.label()));
         }
     }
@@ -188,8 +188,8 @@ final class ServerCheckup {
             if (!seen.add(target)) {
                 findings.error(
                         where,
-                        "server '%s' tracks itself in a circle".formatted(server.name),
-                        "one server of the circle must say 'check'");
+                        "server '%s' is in a tracking loop".formatted(server.name),
+                        "one server in the loop must have 'check'");
                 return;
             }
             if (target.track == null && !target.check.enabled && !target.check.agentEnabled) {

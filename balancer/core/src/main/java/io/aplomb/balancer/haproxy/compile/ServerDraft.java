@@ -11,12 +11,12 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code server} or {@code default-server} line being read; HAProxy 2.6's defaults at first. */
+/** Mutable state of a {@code server} or {@code default-server} line being parsed, initialized to the defaults of HAProxy 2.6. */
 final class ServerDraft {
 
     String name = "";
 
-    /** The word of the line that names the server; of {@code default-server} never asked for. */
+    /** The token that names the server. Unused for {@code default-server}. */
     @Nullable Word nameAt;
 
     SourcePosition position = SourcePosition.ofFile("");
@@ -46,7 +46,7 @@ final class ServerDraft {
     boolean staysOutOfTables;
     boolean saysNoTls;
 
-    /** Whether checks take TLS and the PROXY header from the traffic: not after "add server". */
+    /** Whether checks inherit TLS and the PROXY header from the traffic settings. False for "add server". */
     boolean checkedLikeTraffic = true;
 
     Server.HashKey hashKey = Server.HashKey.ID;
@@ -57,7 +57,7 @@ final class ServerDraft {
 
     Server.Protocol protocol = Server.Protocol.HTTP_1;
 
-    /** The word that chose FastCGI. */
+    /** The token that selected FastCGI. */
     @Nullable Word fastCgiAt;
 
     ConnectDraft connect = new ConnectDraft();
@@ -104,7 +104,7 @@ final class ServerDraft {
         connect = defaults.connect.copy();
     }
 
-    /** A further server with the same parameters; name and address are its own. */
+    /** Returns a copy of the parameters, without the name and address. */
     ServerDraft copy() {
         return new ServerDraft(this);
     }
@@ -112,7 +112,7 @@ final class ServerDraft {
     Server build(BackendContext backend) {
         boolean likeTraffic = checkedLikeTraffic && check.address == null && check.port == 0;
         boolean overTls = check.overTls == null ? tls.enabled && likeTraffic : check.overTls;
-        // A "connect ssl" step uses the files of the line too.
+        // A "connect ssl" step also uses the TLS files of the server line.
         boolean checksMayUseTls =
                 check.enabled
                         && (overTls
@@ -131,7 +131,7 @@ final class ServerDraft {
                 weight,
                 backup,
                 disabled,
-                // Manual 5.2 "minconn": alone, or above maxconn, it is the limit.
+                // Manual 5.2 "minconn": if it is set alone or exceeds maxconn, it is the limit.
                 Math.max(maxConn, minConn),
                 minConn,
                 maxQueue,
@@ -164,13 +164,13 @@ final class ServerDraft {
         if (endpoint instanceof EndpointSpec.Host(String host, int _)) {
             return naming.build(host);
         }
-        // "set server fqdn" may give it a name.
+        // "set server fqdn" may assign a name later.
         return naming.resolvers != null && endpoint instanceof EndpointSpec.Inet
                 ? naming.build("")
                 : null;
     }
 
-    /** Where TLS could agree on either, HTTP/1.1 is taken: few servers know RFC 8441. */
+    /** Returns the WebSocket protocol. Prefers HTTP/1.1 if TLS could negotiate either, because few servers support RFC 8441. */
     private Server.@Nullable Protocol webSocket() {
         boolean either =
                 tls.enabled
@@ -179,12 +179,12 @@ final class ServerDraft {
         return webSocket == null && either ? Server.Protocol.HTTP_1 : webSocket;
     }
 
-    /** Whether SRV records say where it is. */
+    /** Returns whether the address comes from SRV records. */
     boolean isService() {
         return endpoint instanceof EndpointSpec.Host(String host, int _)
                 && ServerName.isService(host);
     }
 
-    /** What a server takes from its surroundings. */
+    /** Settings that a server inherits from its section and from {@code global}. */
     record BackendContext(TlsDefaults tls, KernelDraft kernel, BackendDraft section) {}
 }

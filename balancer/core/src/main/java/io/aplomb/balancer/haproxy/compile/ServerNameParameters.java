@@ -9,7 +9,7 @@ import io.aplomb.base.net.IpNetwork;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parameters of servers that are known by name (manual 5.2, 5.3). */
+/** Handlers for the DNS resolution parameters of servers (manual 5.2, 5.3). */
 final class ServerNameParameters {
 
     private static final List<String> OPTIONS =
@@ -37,7 +37,7 @@ final class ServerNameParameters {
         return section(load, line, line.take("the name of a resolvers section"));
     }
 
-    /** The section of that name. */
+    /** Returns the resolvers section with this name. */
     static Resolvers section(Load load, Line line, Word name) throws Refusal {
         Resolvers section = load.shared().resolvers.get(name.text());
         if (section == null && name.is(ResolversReader.DEFAULT_NAME)) {
@@ -90,7 +90,7 @@ final class ServerNameParameters {
                     if (address == null) {
                         throw line.error(
                                 word,
-                                "'%s' is no way to a first address".formatted(method),
+                                "'%s' is not an 'init-addr' method".formatted(method),
                                 "use last, libc, none or an IP address");
                     }
                     methods.add(new First.Given(address));

@@ -10,7 +10,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Set;
 
-/** Parameters of {@code server} and {@code default-server} lines (manual 5.2). */
+/** Parser for the parameters of {@code server} and {@code default-server} lines (manual 5.2). */
 final class ServerParameters {
 
     private static final int MAX_WEIGHT = 256;
@@ -33,7 +33,7 @@ final class ServerParameters {
         return registry.keywords();
     }
 
-    /** Reads parameters up to the end of the line. */
+    /** Parses parameters up to the end of the line. */
     void read(Line line, ServerDraft server) throws Refusal {
         while (line.hasNext()) {
             Word word = line.take("a parameter");

@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.expr.UsePoint;
 import java.util.List;
 
-/** The TLS parameters of a {@code server} line (manual 5.2). */
+/** Handlers for the TLS parameters of a {@code server} line (manual 5.2). */
 final class ServerTlsParameters {
 
     private final Load load;
@@ -42,7 +42,7 @@ final class ServerTlsParameters {
                 (line, server) ->
                         server.tls.sni =
                                 load.expressions().expression(line, UsePoint.SERVER_CHOICE));
-        // Of a connection without HTTP there is no Host field, and nothing is sent.
+        // A non-HTTP connection has no Host header, so it sends no SNI.
         registry.on(
                 "sni-auto",
                 (line, server) ->

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code servers-file PATH}, and the {@code server} lines of that file. */
+/** Reader for {@code servers-file PATH} and the {@code server} lines in that file. */
 final class ServersFileReader {
     private final Load load;
     private final BackendDirectives servers;
@@ -30,7 +30,7 @@ final class ServersFileReader {
         this.servers = servers;
     }
 
-    /** A line with single spaces between its words, and its server. */
+    /** A line, normalized to single spaces, and its server. */
     record Listed(String line, ServerDraft server) {}
 
     void directive(Line line, ProxyDraft proxy) throws Refusal {
@@ -50,12 +50,12 @@ final class ServersFileReader {
         backend.serversFile = new ServersFile(path, lines);
     }
 
-    /** One character for each octet, as the configuration is read. */
+    /** Returns the bytes as a byte string, the form in which configurations are parsed. */
     static String text(Bytes bytes) {
         return new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
     }
 
-    /** What is wrong goes to the diagnostics. */
+    /** Parses the file's text and reports errors to the diagnostics. */
     List<Listed> read(String path, String text, ServerDraft defaults) {
         Diagnostics diagnostics = load.diagnostics();
         List<ConfigSource> sources =

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the sections that proxies refer to by name: peers and http-errors (manual 3.5, 3.8). */
+/** Reader for the sections that proxies refer to by name, such as peers and http-errors (manual 3.5, 3.8). */
 final class SharedSectionReader {
 
     private final Load load;

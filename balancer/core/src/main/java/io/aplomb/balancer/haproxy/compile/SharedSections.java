@@ -32,7 +32,7 @@ final class SharedSections {
     final Map<String, LogRing> rings = new LinkedHashMap<>();
     final Map<String, LogForwardDraft> logForwards = new LinkedHashMap<>();
 
-    /** Rings that {@code log} lines name, and where. */
+    /** The rings that {@code log} lines refer to, by referring token. */
     final Map<Word, String> namedRings = new LinkedHashMap<>();
 
     /** The backends that {@code http-request mirror} names. */
@@ -40,10 +40,10 @@ final class SharedSections {
 
     final Map<String, AcmeAuthority> acme = new LinkedHashMap<>();
 
-    /** By file. */
+    /** Keyed by file. */
     final Map<String, AcmeCertificate> acmeCertificates = new LinkedHashMap<>();
 
-    /** Files by how {@code crt} may call them: {@code @store/alias}. */
+    /** Certificate files by their {@code crt} reference, {@code @store/alias}. */
     final Map<String, String> storedCertificates = new LinkedHashMap<>();
 
     /** Tables declared in {@code peers} sections: {@code PEERS/TABLE}. */

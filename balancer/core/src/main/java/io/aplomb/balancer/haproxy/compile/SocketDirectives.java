@@ -8,7 +8,7 @@ import io.aplomb.base.config.Word;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** Socket options and splicing: in {@code global}, in proxies, on bind and server lines. */
+/** Handlers for socket options and splicing in {@code global}, in proxies, and on bind and server lines. */
 final class SocketDirectives {
 
     // Linux's MAX_TCP_KEEPCNT; MAX_TCP_KEEPIDLE and MAX_TCP_KEEPINTVL.
@@ -164,7 +164,7 @@ final class SocketDirectives {
         }
         throw line.error(
                 word,
-                "'%s' is no IP address".formatted(word.text()),
+                "'%s' is not an IP address".formatted(word.text()),
                 "write the SOCKS proxy as in 192.0.2.1:1080");
     }
 }

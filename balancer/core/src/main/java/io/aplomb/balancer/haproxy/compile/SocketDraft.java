@@ -7,7 +7,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a section says about the sockets of one of its two sides. */
+/** Mutable socket options for the client or server side of a section. */
 final class SocketDraft {
 
     boolean keepAlive;
@@ -16,7 +16,7 @@ final class SocketDraft {
     int probeIntervalS;
     boolean noLinger;
 
-    /** {@code tcp-smart-accept} or {@code tcp-smart-connect}; null while nothing is said. */
+    /** {@code tcp-smart-accept} or {@code tcp-smart-connect}; null if not configured. */
     @Nullable Boolean smart;
 
     final Set<Splice> splice = EnumSet.noneOf(Splice.class);

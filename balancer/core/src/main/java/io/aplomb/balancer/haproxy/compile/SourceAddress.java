@@ -11,10 +11,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Set;
 
-/**
- * {@code source ADDRESS[:PORT[-PORT]] [usesrc ...] [interface NAME]}: where connections to servers
- * come from.
- */
+/** Parser for {@code source ADDRESS[:PORT[-PORT]] [usesrc ...] [interface NAME]}, the source address of server connections. */
 final class SourceAddress {
 
     private static final Set<AddressParser.Rule> RANGE =

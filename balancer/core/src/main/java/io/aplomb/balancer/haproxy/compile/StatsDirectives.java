@@ -7,7 +7,7 @@ import io.aplomb.balancer.model.StatsPage;
 import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 
-/** {@code stats ...} lines of a proxy (manual 4.2 "stats"). */
+/** Handlers for the {@code stats ...} lines of a proxy (manual 4.2 "stats"). */
 final class StatsDirectives {
 
     private static final int MAX_CREDENTIALS = 1_000;
@@ -69,7 +69,8 @@ final class StatsDirectives {
 
     private static void auth(Line line, StatsDraft stats) throws Refusal {
         Word word = line.take("USER:PASSWORD");
-        // Unlike HAProxy: half a password, or the ":" of two unset variables, protects nothing.
+        // Stricter than HAProxy: a truncated password, or the ":" left by two unset variables,
+        // protects nothing.
         line.end();
         int colon = word.text().indexOf(':');
         if (colon <= 0 || stats.users.size() >= MAX_CREDENTIALS) {

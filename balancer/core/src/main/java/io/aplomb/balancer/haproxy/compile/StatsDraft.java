@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code stats} lines of a section being read; any of them turns the page on. */
+/** Mutable state of a section's {@code stats} lines, any of which enables the page. */
 final class StatsDraft {
 
-    /** Where the page was turned on; null while it is off. */
+    /** The token that enabled the page; null while it is disabled. */
     @Nullable Word enabledAt;
 
     /** The last {@code stats admin} line. */
     @Nullable Word adminAt;
 
-    /** Defaults that these lines replace, directly or not, had accounts or access rules. */
+    /** Whether the defaults that these lines replace, directly or indirectly, had users or access rules. */
     boolean replacesProtected;
 
     String uri = StatsPage.NONE.uri();
@@ -33,19 +33,19 @@ final class StatsDraft {
     final List<StatsPage.AdminRule> adminWhen = new ArrayList<>();
     final List<Rule<HttpAction>> access = new ArrayList<>();
 
-    /** Turns the page on; the first line that did stays the one to point at. */
+    /** Enables the page and records the first line that did so, for diagnostics. */
     void turnOn(Word at) {
         if (enabledAt == null) {
             enabledAt = at;
         }
     }
 
-    /** Whether it has neither accounts nor access rules. */
+    /** Returns whether the page has neither users nor access rules. */
     boolean isOpen() {
         return users.isEmpty() && access.isEmpty();
     }
 
-    /** An empty draft to take the place of this inherited one. */
+    /** Returns an empty draft that replaces this inherited one. */
     StatsDraft replacement() {
         StatsDraft empty = new StatsDraft();
         empty.replacesProtected = replacesProtected || !isOpen();

@@ -7,7 +7,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** {@code stats socket ADDRESS ...} of the {@code global} section (manual 3.1). */
+/** Handler for {@code stats socket ADDRESS ...} in the {@code global} section (manual 3.1). */
 final class StatsSocketDirective {
 
     private final BindParameters binds;

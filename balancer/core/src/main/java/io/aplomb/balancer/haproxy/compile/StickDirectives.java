@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code stick-table} and {@code stick ...} (manual 4.2). */
+/** Handlers for {@code stick-table} and {@code stick ...} (manual 4.2). */
 final class StickDirectives {
 
     private static final int DEFAULT_LENGTH = 32;
@@ -84,7 +84,7 @@ final class StickDirectives {
         }
     }
 
-    /** {@code table NAME type ...} of a {@code peers} section. */
+    /** Parses {@code table NAME type ...} in a {@code peers} section. */
     StickTableSpec peersTable(Line line, String name, String section) throws Refusal {
         Spec spec = new Spec();
         spec.read(line, this);
@@ -147,7 +147,7 @@ final class StickDirectives {
                     };
         }
 
-        /** Of a string, HAProxy's default counts the zero octet that ends it. */
+        /** Returns the default key length. For a string, HAProxy's default includes the terminating NUL. */
         private static int defaultLength(StickTableSpec.KeyType type) {
             return type == StickTableSpec.KeyType.STRING ? DEFAULT_LENGTH - 1 : DEFAULT_LENGTH;
         }
@@ -175,7 +175,7 @@ final class StickDirectives {
         }
     }
 
-    /** {@code store gpc0,http_req_rate(10s),gpc(5)}. */
+    /** Parses a list such as {@code store gpc0,http_req_rate(10s),gpc(5)}. */
     private void stores(Line line, List<StickTableSpec.Store> stores) throws Refusal {
         Word word = line.take("what to store");
         for (String item : splitOutsideParentheses(word.text())) {

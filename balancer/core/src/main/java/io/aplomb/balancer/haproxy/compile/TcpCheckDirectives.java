@@ -7,7 +7,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code tcp-check ...} and {@code option tcp-check} (manual 4.2). */
+/** Handlers for {@code tcp-check ...} and {@code option tcp-check} (manual 4.2). */
 final class TcpCheckDirectives {
 
     private final Load load;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** {@code tcp-request} and {@code tcp-response} (manual 4.2). */
+/** Handlers for {@code tcp-request} and {@code tcp-response} (manual 4.2). */
 final class TcpRuleDirectives {
 
     private static final int MAX_CAPTURE_CHARS = 65_535;
@@ -113,7 +113,7 @@ final class TcpRuleDirectives {
                     proxy.rules.responseInspectDelayMs = line.timeMs("a time");
                     line.end();
                 });
-        // Before 1.4 rules on the content had no word of their own.
+        // Before HAProxy 1.4, content rules had no "content" keyword.
         for (String action : List.of("accept", "reject")) {
             registry.on(
                     "tcp-request " + action,

@@ -8,20 +8,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Sets of threads and of processors (manual 3.1 "cpu-map", 5.1 "thread"). */
+/** Parsers for sets of threads and CPUs (manual 3.1 "cpu-map", 5.1 "thread"). */
 final class ThreadSets {
 
-    /** The threads of one of HAProxy's groups. */
+    /** Maximum number of threads in a HAProxy thread group. */
     private static final int MAX_THREAD = 64;
 
-    /** The last one of a {@code cpu_set_t}. */
+    /** Highest CPU number in a {@code cpu_set_t}. */
     private static final int MAX_CPU = 1_023;
 
     private static final String AUTO = "auto:";
 
     private ThreadSets() {}
 
-    /** {@code thread [GROUP/]THREADS}; empty for all. */
+    /** Parses {@code thread [GROUP/]THREADS}. Returns an empty list for all threads. */
     static List<Integer> ofBind(Line line, GlobalDraft global) throws Refusal {
         Word word = line.take("threads such as 1-4");
         String[] parts = word.text().split("/", 2);
@@ -31,7 +31,7 @@ final class ThreadSets {
         return threads.size() == MAX_THREAD && chosen.equals(threads) ? List.of() : chosen;
     }
 
-    /** {@code process PROCESSES[/THREADS]}, the older form; empty for all. */
+    /** Parses the older form {@code process PROCESSES[/THREADS]}. Returns an empty list for all threads. */
     static List<Integer> ofProcess(Line line) throws Refusal {
         Word word = line.take("threads such as 1/1-4");
         String[] parts = word.text().split("/", 2);
@@ -46,13 +46,13 @@ final class ThreadSets {
         return threads.size() < MAX_THREAD ? threads : List.of();
     }
 
-    /** A range of threads by their numbers in the process. */
+    /** Parses a range of process-wide thread numbers. */
     static List<Integer> absolute(Line line) throws Refusal {
         Word word = line.take("threads such as 1-4");
         return ranges(line, word, word.text(), 1, GlobalDirectives.MAX_THREADS);
     }
 
-    /** {@code cpu-map [auto:]GROUP[/THREADS] CPUS...}. */
+    /** Parses {@code cpu-map [auto:]GROUP[/THREADS] CPUS...}. */
     static void cpuMap(Line line, GlobalDraft global) throws Refusal {
         Word word = line.take("threads such as 1/1-4");
         boolean auto = word.text().startsWith(AUTO);
@@ -108,7 +108,7 @@ final class ThreadSets {
         return IntStream.iterate(first, n -> n <= MAX_THREAD, n -> n + step).boxed().toList();
     }
 
-    /** {@code N}, {@code N-M} and {@code N-}, divided by commas; ascending. */
+    /** Parses comma-separated {@code N}, {@code N-M} and {@code N-} items into an ascending list. */
     private static List<Integer> ranges(Line line, Word word, String text, int least, int most)
             throws Refusal {
         Set<Integer> numbers = new TreeSet<>();
@@ -122,7 +122,7 @@ final class ThreadSets {
             if (from == Numbers.NONE || to == Numbers.NONE) {
                 throw line.error(
                         word,
-                        "'%s' is no number or range within %d-%d".formatted(range, least, most));
+                        "'%s' is not a number or range within %d-%d".formatted(range, least, most));
             }
             IntStream.rangeClosed(Math.min(from, to), Math.max(from, to)).forEach(numbers::add);
         }

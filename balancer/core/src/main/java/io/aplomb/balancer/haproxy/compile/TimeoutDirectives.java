@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-/** {@code timeout ...} and its spellings of before HAProxy 1.3.14 (manual 4.2 "timeout ..."). */
+/** Handlers for {@code timeout ...} and its spellings from before HAProxy 1.3.14 (manual 4.2 "timeout ..."). */
 final class TimeoutDirectives {
 
     private TimeoutDirectives() {}
@@ -19,7 +19,7 @@ final class TimeoutDirectives {
         obsolete(registry, "srvtimeout", TimeoutKind.SERVER);
     }
 
-    /** The keyword table says what to write today. */
+    /** Registers an obsolete spelling. The keyword table provides the modern form for the warning. */
     private static void obsolete(Registry<ProxyDraft> registry, String keyword, TimeoutKind kind) {
         for (String spelling : new String[] {keyword, "timeout " + keyword}) {
             registry.on(

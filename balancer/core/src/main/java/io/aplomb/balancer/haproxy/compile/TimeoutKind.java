@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
-/** The {@code timeout} words of a proxy section (manual 4.2 "timeout ..."). */
+/** Kind of {@code timeout} in a proxy section (manual 4.2 "timeout ..."). */
 enum TimeoutKind {
     CLIENT("client"),
     CONNECT("connect"),

@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.Timeouts;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The timeouts of a section being read. */
+/** Mutable timeouts of a section being parsed. */
 final class TimeoutsDraft {
 
     private final Map<TimeoutKind, Long> valuesMs = new EnumMap<>(TimeoutKind.class);

@@ -7,15 +7,15 @@ import io.aplomb.balancer.model.TlsServer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The TLS parameters of a {@code server} line being read. */
+/** Mutable TLS parameters of a {@code server} line being parsed. */
 final class TlsClientDraft {
 
     boolean enabled;
 
-    /** Whether {@code ssl} was said, if only before a {@code no-ssl}. */
+    /** Whether {@code ssl} was specified, even if a {@code no-ssl} followed. */
     boolean prepared;
 
-    /** Null: as {@code ssl-server-verify} says. */
+    /** Null to follow {@code ssl-server-verify}. */
     @Nullable Boolean verify;
 
     @Nullable String caFile;
@@ -24,7 +24,7 @@ final class TlsClientDraft {
     @Nullable String certificate;
     @Nullable SampleExpression sni;
 
-    /** {@code sni-auto}: what is sent without {@code sni}. */
+    /** {@code sni-auto}: the name sent if {@code sni} is not set. */
     @Nullable SampleExpression automaticSni;
 
     List<String> alpn = List.of();
@@ -37,7 +37,7 @@ final class TlsClientDraft {
     boolean noReuse;
     int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
 
-    /** Null: as {@code ssl-default-server-options} says. */
+    /** Null to follow {@code ssl-default-server-options}. */
     @Nullable Boolean noTickets;
 
     TlsClientDraft copy() {
@@ -68,7 +68,7 @@ final class TlsClientDraft {
         return verify == null ? defaults.verifyServers() : verify;
     }
 
-    /** The settings even when {@code ssl} is not given: a check may speak TLS alone. */
+    /** Builds the settings even without {@code ssl}, because a check may use TLS on its own. */
     TlsClient build(TlsDefaults defaults) {
         return new TlsClient(
                 verifies(defaults),

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The TLS parameters of a {@code bind} line being read. */
+/** Mutable TLS parameters of a {@code bind} line being parsed. */
 final class TlsServerDraft {
 
     boolean enabled;
 
-    /** The word that switched TLS on. */
+    /** The token that enabled TLS. */
     @Nullable Word at;
 
     final List<TlsServer.Source> sources = new ArrayList<>();
@@ -37,7 +37,7 @@ final class TlsServerDraft {
     @Nullable String signerFile;
     @Nullable String signerPassphrase;
 
-    // Null: as ssl-default-bind-options says.
+    // Null to follow ssl-default-bind-options.
     @Nullable Boolean strictSni;
     @Nullable Boolean noTickets;
 

@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.TlsTuning;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The {@code tune.ssl.*} lines being read (manual 3.2). */
+/** Mutable {@code tune.ssl.*} settings (manual 3.2). */
 final class TlsTuningDraft {
 
     /** RFC 8446 section 4.6.1: seven days. */

@@ -4,7 +4,7 @@ import io.aplomb.base.config.Refusal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS protocol versions as HAProxy names them, and reading the parameters that take them. */
+/** HAProxy's names for TLS protocol versions, and parsers for the parameters that take them. */
 final class TlsVersions {
 
     private static final List<String> NAMES =
@@ -15,14 +15,14 @@ final class TlsVersions {
     static String read(Line line) throws Refusal {
         boolean lowerBound = line.last().is("ssl-min-ver");
         String name = line.oneOf("TLS version", NAMES);
-        // As a lower bound it asks for nothing that is missing.
+        // As a lower bound, SSLv3 requires nothing unsupported.
         if (name.equals("SSLv3") && !lowerBound) {
             throw line.error(line.last(), "SSLv3 is not available", "use TLSv1.2 or newer");
         }
         return name;
     }
 
-    /** The version one of {@code force-tlsv12} or {@code no-tlsv12} is about. */
+    /** Returns the version for the suffix of a keyword such as {@code force-tlsv12} or {@code no-tlsv12}. */
     static String ofSuffix(String suffix) {
         return switch (suffix) {
             case "tlsv10" -> "TLSv1.0";
@@ -32,17 +32,13 @@ final class TlsVersions {
         };
     }
 
-    /**
-     * The lowest version after a {@code no-...}, which never allows what was forbidden.
-     *
-     * @param minimum so far, null for the default
-     */
+    /** Returns the minimum version after a {@code no-...} option, which never lowers it. @param minimum the current minimum, or null for the default */
     static String above(String excluded, @Nullable String minimum) {
         int least = NAMES.indexOf(minimum == null ? "TLSv1.2" : minimum);
         return NAMES.get(Math.clamp(NAMES.indexOf(excluded) + 1L, least, NAMES.size() - 1));
     }
 
-    /** Protocols of {@code alpn}: a comma-separated list. */
+    /** Parses the comma-separated protocol list of {@code alpn}. */
     static List<String> protocols(Line line) throws Refusal {
         return List.of(line.text("protocols such as http/1.1").split(","));
     }

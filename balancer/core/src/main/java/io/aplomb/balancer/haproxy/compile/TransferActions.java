@@ -7,12 +7,12 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** {@code http-request mirror}, {@code set-max-body} and {@code set-min-rate}. */
+/** Parsers for {@code http-request mirror}, {@code set-max-body} and {@code set-min-rate}. */
 final class TransferActions {
     private static final int DEFAULT_COPIES = 100;
     private static final int DEFAULT_COPIED_BODY_BYTES = 64 << 10;
 
-    /** A copy is kept in memory as a whole. */
+    /** Upper limit, because a mirrored body is held entirely in memory. */
     private static final int MAX_COPIED_BODY_BYTES = 64 << 20;
 
     private static final long DEFAULT_GRACE_MS = 10_000;

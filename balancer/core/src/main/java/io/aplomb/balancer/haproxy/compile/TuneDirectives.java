@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.expr.facts.VariableScope;
 
-/** {@code global}: the {@code tune.*} settings that change behaviour (manual 3.2). */
+/** Handlers for the {@code tune.*} settings in {@code global} that affect behaviour (manual 3.2). */
 final class TuneDirectives {
 
     private static final int MAX_BUFFER_BYTES = 1 << 28;
@@ -48,7 +48,7 @@ final class TuneDirectives {
         http2(registry);
     }
 
-    /** Bounds are those of RFC 9113 section 6.5.2. */
+    /** Registers the HTTP/2 settings, with the bounds of RFC 9113 section 6.5.2. */
     private static void http2(Registry<GlobalDraft> registry) {
         registry.on(
                 "h2-workaround-bogus-websocket-clients",

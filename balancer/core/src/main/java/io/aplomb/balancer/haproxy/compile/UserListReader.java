@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code userlist} sections (manual 3.4). */
+/** Reader for {@code userlist} sections (manual 3.4). */
 final class UserListReader {
 
     private final Load load;
@@ -87,7 +87,7 @@ final class UserListReader {
         }
         if (draft.users.putIfAbsent(user.name, user) != null) {
             line.warning(
-                    name, "user '%s' is there twice: the first line counts".formatted(user.name));
+                    name, "duplicate user '%s': the first line applies".formatted(user.name));
         }
     }
 
@@ -96,7 +96,7 @@ final class UserListReader {
         if (!draft.groups.add(name.text())) {
             line.warning(
                     name,
-                    "group '%s' is there twice: the first line counts".formatted(name.text()));
+                    "duplicate group '%s': the first line applies".formatted(name.text()));
             line.rest();
         }
         if (line.takeIf("users")) {
@@ -116,7 +116,7 @@ final class UserListReader {
         private String password = "";
         private boolean clear;
 
-        /** The last {@code groups} of the line, if any. */
+        /** The line's last {@code groups} argument, if any. */
         private List<Word> groups = List.of();
 
         DraftUser(String name) {

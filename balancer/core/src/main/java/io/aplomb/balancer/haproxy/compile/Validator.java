@@ -2,7 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import java.util.List;
 
-/** Checks what can only be known when all sections are read. */
+/** Validation that requires all sections to have been parsed. */
 final class Validator {
 
     private final Load load;
@@ -21,7 +21,7 @@ final class Validator {
         checkEach();
     }
 
-    /** What concerns one section at a time. */
+    /** Runs the checks that apply to one section at a time. */
     void checkEach() {
         Findings findings = new Findings(load.diagnostics());
         for (ProxyDraft proxy : proxies) {

@@ -10,7 +10,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Actions on the way of a request: what it waits for, hears early, and how often it is tried. */
+/** Parsers for the {@code do-resolve}, {@code pause}, {@code early-hint} and {@code set-retries} actions. */
 final class WaitingActions {
 
     private static final int MAX_RETRIES = 100;
@@ -43,7 +43,7 @@ final class WaitingActions {
                 });
     }
 
-    /** {@code do-resolve(VARIABLE,RESOLVERS[,ipv4|ipv6]) EXPRESSION}. */
+    /** Parses {@code do-resolve(VARIABLE,RESOLVERS[,ipv4|ipv6]) EXPRESSION}. */
     private NameLookup lookup(Line line, RuleSite site) throws Refusal {
         Word at = line.last();
         String[] parts = site.argument().split(",", -1);
@@ -79,7 +79,7 @@ final class WaitingActions {
         return new HttpAction.EarlyHint(name, value);
     }
 
-    /** The number that comes next, or {@link Numbers#NONE}. */
+    /** Consumes and returns the next token if it is a number, otherwise returns {@link Numbers#NONE}. */
     private static int retries(Line line) throws Refusal {
         boolean fixed = !line.peek().isEmpty() && Character.isDigit(line.peek().charAt(0));
         return fixed ? line.integer("a number", 0, MAX_RETRIES) : Numbers.NONE;

@@ -3,10 +3,10 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.balancer.model.Compression.Zlib;
 import org.jspecify.annotations.Nullable;
 
-/** {@code tune.zlib.*} and {@code maxzlibmem} (manual 3.2). */
+/** Mutable {@code tune.zlib.*} and {@code maxzlibmem} settings (manual 3.2). */
 final class ZlibDraft {
 
-    /** zlib itself turns 8 into this. */
+    /** zlib itself raises 8 to this value. */
     private static final int MIN_WINDOW_BITS = 9;
 
     private int windowBits = Zlib.DEFAULT.windowBits();

@@ -1,8 +1,4 @@
-/**
- * From the syntax tree of {@code haproxy.cfg} to the immutable model: one handler per directive,
- * drafts that collect what they read, checks over the whole, records at the end. Reads no file
- * itself and keeps nothing between two loads.
- */
+/** Compiler from the syntax tree of {@code haproxy.cfg} to the immutable model. One handler per directive fills mutable drafts, which are validated together and then converted to records. It performs no file I/O itself and keeps no state between loads. */
 @NullMarked
 package io.aplomb.balancer.haproxy.compile;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/compatibility.md} from the table. */
+/** Generator of {@code docs/compatibility.md} from the keyword table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =
@@ -14,22 +14,22 @@ public final class CompatibilityPage {
             # Compatibility with haproxy.cfg
 
             Generated from the keyword table (`keywords.tsv` of the module `formats`); a test
-            compares the two. The table knows every keyword of HAProxy's manual: version 2.6, what
+            compares the two. The table lists every keyword of HAProxy's manual: version 2.6, what
             later versions added, and what older ones had. A keyword is
 
             - **honoured**: it does what the manual says;
-            - **obsolete**: it is honoured, with a warning that gives today's form;
-            - **accepted**: it is read, has no effect, and a notice says why that is right;
-            - **refused**: the configuration is refused with the place and what to write instead.
+            - **obsolete**: it is honoured, with a warning that gives the current form;
+            - **accepted**: it is read, has no effect, and a notice explains why;
+            - **refused**: the configuration is rejected with the position and an alternative.
 
-            A keyword that is in no row is refused too, with the nearest known one. "gone 2.1" means
-            that HAProxy itself does not have it any more since that version.
+            An unlisted keyword is refused too, and the closest one is suggested. "gone 2.1" means
+            that HAProxy itself removed the keyword in that version.
 
             """;
 
     private CompatibilityPage() {}
 
-    /** The page, in Markdown, ended by a newline. */
+    /** Returns the page as Markdown, ending with a newline. */
     public static String render(KeywordTable table) {
         StringBuilder page = new StringBuilder(HEAD);
         page.append(baseline(table));
@@ -46,7 +46,7 @@ public final class CompatibilityPage {
         return page.toString();
     }
 
-    /** How much of version 2.6 there is: the rows that are neither later nor gone. */
+    /** Summarizes the coverage of version 2.6: the rows that were neither added later nor removed. */
     private static String baseline(KeywordTable table) {
         List<Keyword> rows =
                 table.all().stream()

@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.keyword;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.config.Word;
 
-/** What is said about a keyword that is not simply honoured. */
+/** Diagnostics for keywords that are accepted without effect or refused. */
 final class Findings {
 
     private Findings() {}
@@ -11,7 +11,7 @@ final class Findings {
     static void report(Keyword keyword, Word word, Diagnostics diagnostics) {
         String name = "'" + keyword.name() + "'";
         switch (keyword.status()) {
-            // The compiler tells what the very line is written like today.
+            // The compiler reports the modern form of an obsolete line, including its arguments.
             case HONOURED, OBSOLETE -> {
                 return;
             }

@@ -4,16 +4,7 @@ import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.base.config.Status;
 import java.util.Set;
 
-/**
- * One row of the table.
- *
- * @param name one to three words divided by single blanks, such as {@code capture request header}
- * @param sections the proxy sections that may hold it; empty outside {@link Scope#PROXY}
- * @param version the HAProxy version it is known from ({@code 2.6} means that one or before), or
- *     {@code gone 2.1} for what newer versions do not have any more
- * @param arguments how many words follow a bind or server option; {@link #REST} for the whole line
- * @param note why, or what to write instead; empty when there is nothing to say
- */
+/** One row of the keyword table. @param name one to three tokens separated by single spaces, such as {@code capture request header} @param sections the proxy sections that allow it; empty outside {@link Scope#PROXY} @param version the HAProxy version that introduced it ({@code 2.6} means 2.6 or earlier), or for example {@code gone 2.1} if it was removed @param arguments the number of arguments of a bind or server option; {@link #REST} for the rest of the line @param note an explanation or an alternative; may be empty */
 public record Keyword(
         Scope scope,
         String name,
@@ -30,12 +21,12 @@ public record Keyword(
         sections = Set.copyOf(sections);
     }
 
-    /** Number of words the keyword consists of. */
+    /** Returns the number of tokens in the keyword. */
     public int wordCount() {
         return name.length() - name.replace(" ", "").length() + 1;
     }
 
-    /** {@code scope/name}: names the keyword among all. */
+    /** Returns the unique key {@code scope/name}. */
     public String key() {
         return scope.label() + "/" + name;
     }

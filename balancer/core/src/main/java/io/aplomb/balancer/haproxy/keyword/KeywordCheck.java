@@ -16,19 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Holds a tree against the table: reports unknown, refused, obsolete and ineffective keywords,
- * keywords in the wrong section, and addresses left open; keeps what the compiler has to handle.
- */
+/** Check of a syntax tree against the keyword table. It reports unknown, refused, ineffective and misplaced keywords and placeholder addresses, and keeps the statements that the compiler must handle. */
 public final class KeywordCheck {
 
-    /** HAProxy refuses these outright where it only warns of others (cfgparse). */
+    /** Keywords for which HAProxy treats the wrong section as an error rather than a warning (cfgparse). */
     private static final Set<String> FATAL_ELSEWHERE =
             Set.of("server", "server-template", "default-server");
 
-    /**
-     * What may follow {@code no} and {@code default} (manual, section 4.1 and HAProxy's parser).
-     */
+    /** Keywords that may follow {@code no} or {@code default} (manual section 4.1 and HAProxy's parser). */
     private static final Set<String> NEGATABLE =
             Set.of(
                     "option",
@@ -40,7 +35,7 @@ public final class KeywordCheck {
                     "insecure-setuid-wanted",
                     "numa-cpu-mapping");
 
-    /** Keywords in whose words an address may stand. */
+    /** Keywords whose arguments may contain an address. */
     private static final Set<String> WITH_ADDRESSES =
             Set.of(
                     "bind",
@@ -62,7 +57,7 @@ public final class KeywordCheck {
                     "option",
                     "usesrc");
 
-    /** Marked "(!)" in manual 4.1: a defaults section takes them only if it has a name. */
+    /** Keywords marked "(!)" in manual 4.1, which only a named defaults section accepts. */
     private static final Set<String> RULES =
             Set.of(
                     "acl",
@@ -80,7 +75,7 @@ public final class KeywordCheck {
         this.diagnostics = diagnostics;
     }
 
-    /** The same tree with only the statements that have an effect; all else is reported. */
+    /** Returns the tree with only the statements that have an effect, and reports all others. */
     public static ConfigTree check(ConfigTree tree, KeywordTable table, Diagnostics diagnostics) {
         KeywordCheck check = new KeywordCheck(table, diagnostics);
         return new ConfigTree(
@@ -202,13 +197,13 @@ public final class KeywordCheck {
                     at.position(),
                     at.width(),
                     message + "is not allowed in '" + section.label() + "'",
-                    "it belongs into: " + where);
+                    "it belongs in: " + where);
         } else {
             diagnostics.warning(
                     at.position(),
                     at.width(),
                     message + "has no effect in '" + section.label() + "'",
-                    "it belongs into: " + where);
+                    "it belongs in: " + where);
         }
         return false;
     }
@@ -233,7 +228,7 @@ public final class KeywordCheck {
         }
     }
 
-    /** A mistyped section stands where a keyword of the section before it would. */
+    /** Suggests a section keyword, because a mistyped one is parsed as a keyword of the preceding section. */
     private static Optional<String> section(String word) {
         return Suggestions.nearest(
                 word, Arrays.stream(SectionKind.values()).map(SectionKind::keyword).toList());
@@ -243,13 +238,13 @@ public final class KeywordCheck {
         for (SectionKind kind : SectionKind.values()) {
             Scope other = Scope.of(kind);
             if (other != scope && table.match(other, statement.words()).isPresent()) {
-                return Optional.of("it belongs into a '" + kind.keyword() + "' section");
+                return Optional.of("it belongs in a '" + kind.keyword() + "' section");
             }
         }
         return Optional.empty();
     }
 
-    /** Actions, algorithms, and the options of bind and server lines. */
+    /** Checks nested keywords: actions, algorithms and the options of bind and server lines. */
     private boolean innerWords(Keyword keyword, Statement statement) {
         Optional<Scope> actions = Scope.ofActions(keyword.name());
         if (actions.isPresent()) {

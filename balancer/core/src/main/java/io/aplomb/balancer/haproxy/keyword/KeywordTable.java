@@ -20,14 +20,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Every keyword of HAProxy's manual and what this program does with it. Immutable; any thread. */
+/** Table of every keyword in HAProxy's manual with its support status. Immutable and thread-safe. */
 public final class KeywordTable {
 
     private static final String RESOURCE = "keywords.tsv";
     private static final int COLUMNS = 7;
     private static final int MAX_KEYWORD_WORDS = 3;
 
-    /** With {@code tune.stick-counters} there are more of them than rows. */
+    /** Matches any {@code track-sc} action, since {@code tune.stick-counters} allows more than the table lists. */
     private static final Pattern TRACKING = Pattern.compile("track-sc[0-9]+");
 
     private final Map<Scope, Map<String, Keyword>> byScope;
@@ -49,16 +49,12 @@ public final class KeywordTable {
         }
     }
 
-    /** The table this program works by. */
+    /** Returns the built-in table. */
     public static KeywordTable standard() {
         return Standard.TABLE;
     }
 
-    /**
-     * Reads a table.
-     *
-     * @throws IllegalArgumentException for a bad row, with its line number
-     */
+    /** Parses a table. @throws IllegalArgumentException for an invalid row, with its line number */
     static KeywordTable parse(String text) {
         Map<Scope, Map<String, Keyword>> rows = new EnumMap<>(Scope.class);
         List<String> lines = List.of(text.split("\n"));
@@ -84,7 +80,7 @@ public final class KeywordTable {
 
     private static Keyword row(String line) {
         List<String> cells = List.of(line.split("\t", -1));
-        Check.argument(cells.size() == COLUMNS, COLUMNS + " columns wanted");
+        Check.argument(cells.size() == COLUMNS, COLUMNS + " columns expected");
         Scope scope =
                 Scope.ofLabel(cells.get(0))
                         .orElseThrow(() -> new IllegalArgumentException("unknown scope"));
@@ -100,9 +96,9 @@ public final class KeywordTable {
                         cells.get(6).equals("-") ? "" : cells.get(6));
         Check.argument(
                 keyword.status() == Status.HONOURED || !keyword.note().isEmpty(),
-                "a note is wanted");
+                "a note is required");
         Check.argument((scope == Scope.PROXY) != keyword.sections().isEmpty(), "wrong sections");
-        Check.argument(keyword.wordCount() <= MAX_KEYWORD_WORDS, "too many words");
+        Check.argument(keyword.wordCount() <= MAX_KEYWORD_WORDS, "too many tokens");
         return keyword;
     }
 
@@ -121,9 +117,7 @@ public final class KeywordTable {
         return kinds;
     }
 
-    /**
-     * The keyword of exactly this name; all of {@code track-sc0}, {@code track-sc1} ... are one.
-     */
+    /** Returns the keyword with exactly this name. An unlisted {@code track-scN} maps to {@code track-sc0}. */
     public Optional<Keyword> find(Scope scope, String name) {
         Map<String, Keyword> keywords = byScope.getOrDefault(scope, Map.of());
         Keyword found = keywords.get(name);
@@ -132,10 +126,7 @@ public final class KeywordTable {
                 : Optional.ofNullable(found);
     }
 
-    /**
-     * The keyword at the start of some words: the longest one that fits. Arguments in parentheses
-     * are not part of it, so {@code set-var(txn.x)} is {@code set-var}.
-     */
+    /** Returns the longest keyword at the start of the tokens. Ignores parenthesized arguments, so {@code set-var(txn.x)} matches {@code set-var}. */
     public Optional<Keyword> match(Scope scope, List<Word> words) {
         for (int count = Math.min(MAX_KEYWORD_WORDS, words.size()); count > 0; count--) {
             Optional<Keyword> keyword = find(scope, joined(words, count));
@@ -146,12 +137,12 @@ public final class KeywordTable {
         return Optional.empty();
     }
 
-    /** Whether some keyword of several words starts with this one, such as {@code option}. */
+    /** Returns whether a multi-token keyword starts with this token, such as {@code option}. */
     public boolean isFamily(Scope scope, String word) {
         return in(scope).stream().anyMatch(keyword -> keyword.name().startsWith(word + " "));
     }
 
-    /** The keyword somebody most likely meant with these words, if near enough. */
+    /** Returns the keyword closest to the tokens, if one is close enough. */
     public Optional<String> nearest(Scope scope, List<Word> words) {
         Optional<String> best = Optional.empty();
         for (int count = Math.min(MAX_KEYWORD_WORDS, words.size()); count > 0; count--) {
@@ -173,12 +164,12 @@ public final class KeywordTable {
         return parenthesis > 0 ? text.substring(0, parenthesis) : text;
     }
 
-    /** The keywords of a scope, in the order of the table. */
+    /** Returns the keywords of a scope, in table order. */
     public List<Keyword> in(Scope scope) {
         return List.copyOf(byScope.getOrDefault(scope, Map.of()).values());
     }
 
-    /** All keywords. */
+    /** Returns all keywords. */
     public List<Keyword> all() {
         List<Keyword> all = new ArrayList<>();
         for (Scope scope : Scope.values()) {
@@ -187,7 +178,7 @@ public final class KeywordTable {
         return all;
     }
 
-    /** The keys of a scope's keywords that need a handler in the compiler. */
+    /** Returns the names of a scope's keywords that need a handler in the compiler. */
     public Set<String> effectiveNames(Scope scope) {
         return in(scope).stream()
                 .filter(keyword -> keyword.status().isEffective())

@@ -7,21 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Cuts the options of a {@code bind} or {@code server} line apart and reports what is amiss. */
+/** Splits the options of a {@code bind} or {@code server} line and reports invalid ones. */
 public final class OptionScanner {
 
-    /**
-     * One option.
-     *
-     * @param arguments the words that belong to it, as many as its keyword takes
-     */
+    /** One option. @param arguments as many tokens as its keyword takes */
     public record Option(Keyword keyword, Word word, List<Word> arguments) {
 
         public Option {
             arguments = List.copyOf(arguments);
         }
 
-        /** The first argument; there is one whenever the keyword takes any. */
+        /** Returns the first argument, which exists if the keyword takes any. */
         public Word value() {
             return arguments.getFirst();
         }
@@ -35,12 +31,7 @@ public final class OptionScanner {
         this.diagnostics = diagnostics;
     }
 
-    /**
-     * The options that have an effect, in the order written; the others are reported.
-     *
-     * @param scope {@link Scope#BIND} or {@link Scope#SERVER}
-     * @param words what follows the address
-     */
+    /** Returns the options that have an effect, in order, and reports the others. @param scope {@link Scope#BIND} or {@link Scope#SERVER} @param words the tokens after the address */
     public List<Option> scan(Scope scope, List<Word> words) {
         List<Option> options = new ArrayList<>();
         int index = 0;
@@ -68,7 +59,7 @@ public final class OptionScanner {
         return options;
     }
 
-    /** The option a word names: without what {@code set-proxy-v2-tlv-fmt(1)} has in parentheses. */
+    /** Returns an option's name without parenthesized arguments, as in {@code set-proxy-v2-tlv-fmt(1)}. */
     public static String nameOf(Word word) {
         String text = word.text();
         int open = text.indexOf('(');
@@ -84,7 +75,7 @@ public final class OptionScanner {
                 : Math.min(words.size(), from + keyword.arguments());
     }
 
-    /** {@code source ADDRESS [usesrc ADDRESS] [interface NAME]} (manual, section 5.2). */
+    /** Returns the end index of {@code source ADDRESS [usesrc ADDRESS] [interface NAME]} (manual section 5.2). */
     private static int sourceEnd(List<Word> words, int from) {
         int end = Math.min(words.size(), from + 1);
         while (end + 1 < words.size()

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Where a keyword stands: the sections, and the places inside a statement. */
+/** Context of a keyword: a kind of section, or a position within a statement. */
 public enum Scope {
     GLOBAL("keywords of global"),
     PROXY("keywords of defaults, frontend, listen, backend"),
@@ -58,12 +58,12 @@ public enum Scope {
         this.title = title;
     }
 
-    /** What the scope holds, for people. */
+    /** Returns a human-readable description of the scope. */
     public String title() {
         return title;
     }
 
-    /** As written in the table: {@code tcp-request connection}. */
+    /** Returns the name used in the table, such as {@code tcp-request connection}. */
     public String label() {
         String words = name().toLowerCase(Locale.ROOT).replace('_', '-');
         return words.startsWith("tcp-request-") || words.startsWith("tcp-response-")
@@ -75,7 +75,7 @@ public enum Scope {
         return Optional.ofNullable(BY_LABEL.get(label));
     }
 
-    /** The scope of the statements of a section. */
+    /** Returns the scope of a section's statements. */
     public static Scope of(SectionKind kind) {
         return switch (kind) {
             case GLOBAL -> GLOBAL;
@@ -97,7 +97,7 @@ public enum Scope {
         };
     }
 
-    /** The scope of the second or third word of a rule, such as {@code http-request deny}. */
+    /** Returns the scope of the token after a rule keyword, such as {@code deny} in {@code http-request deny}. */
     public static Optional<Scope> ofActions(String keyword) {
         return switch (keyword) {
             case "http-request" -> Optional.of(HTTP_REQUEST);

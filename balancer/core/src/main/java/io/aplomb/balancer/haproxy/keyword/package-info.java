@@ -1,4 +1,4 @@
-/** The one table of HAProxy's keywords: what is honoured, accepted, refused, and what to write. */
+/** Table of HAProxy's keywords: which are honoured, accepted or refused, and what to write instead. */
 @NullMarked
 package io.aplomb.balancer.haproxy.keyword;
 

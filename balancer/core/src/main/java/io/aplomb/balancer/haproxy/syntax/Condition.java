@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Evaluates the condition of an {@code .if} line (manual, section 2.4).
+ * Evaluator for the condition of an {@code .if} line (manual section 2.4).
  *
  * <pre>
  * or   = and { "||" and }
@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
  * term = { "!" } ( integer | "(" or ")" | predicate "(" arguments ")" )
  * </pre>
  *
- * The whole expression is read even where its outcome is clear early, so that a mistake in its
- * second half does not wait for the day on which the first half changes.
+ * It does not short-circuit, so that an error in the second half is reported regardless of the
+ * value of the first.
  */
 final class Condition {
 
-    /** HAProxy allows 1024 levels of parentheses; nobody writes 100. */
+    /** Maximum depth of parentheses. HAProxy allows 1024, but real configurations stay far below 100. */
     private static final int MAX_DEPTH = 100;
 
-    /** As C's strtol() with base 0 reads it. */
+    /** An integer as C's strtol() reads it with base 0. */
     private static final Pattern INTEGER = Pattern.compile("[+-]?(0[xX][0-9a-fA-F]+|[0-9]+)");
 
     private static final Pattern ZERO = Pattern.compile("[+-]?(0[xX])?0+");
@@ -54,7 +54,7 @@ final class Condition {
         this.options = options;
     }
 
-    /** Whether the condition holds; an empty one does not. */
+    /** Evaluates a condition. An empty condition is false. */
     static boolean holds(String text, Environment environment, ReadOptions options)
             throws ConditionException {
         Condition condition = new Condition(text, environment, options);
@@ -186,7 +186,7 @@ final class Condition {
         };
     }
 
-    /** The words between parentheses; quotes and backslashes protect commas (section 2.2). */
+    /** Parses the arguments in parentheses. Quotes and backslashes escape commas (section 2.2). */
     private List<String> arguments(String predicate) throws ConditionException {
         List<String> found = new ArrayList<>();
         if (index == text.length() || text.charAt(index) != '(') {
@@ -216,7 +216,7 @@ final class Condition {
         throw new ConditionException("expected ')' to close predicate '" + predicate + "'");
     }
 
-    /** BoringSSL declares the interface of OpenSSL 1.1.1. Letters of patch releases are ignored. */
+    /** Compares with OpenSSL 1.1.1, the version that BoringSSL declares. Ignores patch release letters. */
     private static int compareOpenSsl(String other) throws ConditionException {
         return VersionNumber.parse("1.1.1")
                 .compareTo(VersionNumber.parse(other.replaceFirst("[-a-z].*", "")));

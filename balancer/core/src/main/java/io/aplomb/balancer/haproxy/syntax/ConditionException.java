@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.syntax;
 
-/** A condition of an {@code .if} line that cannot be read. */
+/** Signals an invalid condition in an {@code .if} line. */
 final class ConditionException extends Exception {
 
     private static final long serialVersionUID = 1L;

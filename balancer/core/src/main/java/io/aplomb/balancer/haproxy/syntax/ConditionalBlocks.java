@@ -5,18 +5,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/** The nested {@code .if} blocks around the line being read: says whether the line counts. */
+/** Stack of the {@code .if} blocks around the current line, which determines whether the line is active. */
 final class ConditionalBlocks {
 
-    /** Nobody can follow more; a bound so that a hostile text cannot fill the memory. */
+    /** Nesting limit, so that hostile input cannot exhaust memory. */
     static final int MAX_NESTED = 100;
 
     private enum State {
-        /** The branch being read counts. */
+        /** The current branch is active. */
         TAKEN,
-        /** No branch has counted so far. */
+        /** No branch has been taken yet. */
         WAITING,
-        /** A branch has counted before, or the block itself is inside one that does not. */
+        /** An earlier branch was taken, or the whole block is inside an inactive branch. */
         OVER
     }
 
@@ -33,24 +33,24 @@ final class ConditionalBlocks {
 
     private final Deque<Block> blocks = new ArrayDeque<>();
 
-    /** Whether the current line counts. */
+    /** Returns whether the current line is active. */
     boolean active() {
         return blocks.isEmpty() || blocks.peek().state == State.TAKEN;
     }
 
-    /** Whether the condition of an {@code .elif} here decides anything. */
+    /** Returns whether the condition of an {@code .elif} at this point needs evaluating. */
     boolean elifMatters() {
         return !blocks.isEmpty() && blocks.peek().state == State.WAITING;
     }
 
-    /** Opens a block. False when too many are open. */
+    /** Opens a block. Returns false if the nesting limit is exceeded. */
     boolean open(SourcePosition start, boolean condition) {
         State state = !active() ? State.OVER : condition ? State.TAKEN : State.WAITING;
         blocks.push(new Block(start, state));
         return blocks.size() <= MAX_NESTED;
     }
 
-    /** Continues with {@code .elif}; gives what is wrong, if anything. */
+    /** Handles {@code .elif}. Returns an error message if it is misplaced. */
     Optional<String> elseIf(boolean condition) {
         if (blocks.isEmpty()) {
             return Optional.of("lone '.elif' with no matching '.if'");
@@ -63,7 +63,7 @@ final class ConditionalBlocks {
         return Optional.empty();
     }
 
-    /** Continues with {@code .else}; gives what is wrong, if anything. */
+    /** Handles {@code .else}. Returns an error message if it is misplaced. */
     Optional<String> otherwise() {
         if (blocks.isEmpty()) {
             return Optional.of("lone '.else' with no matching '.if'");
@@ -85,7 +85,7 @@ final class ConditionalBlocks {
         }
     }
 
-    /** Closes a block; gives what is wrong, if anything. */
+    /** Handles {@code .endif}. Returns an error message if no block is open. */
     Optional<String> close() {
         if (blocks.isEmpty()) {
             return Optional.of("lone '.endif' with no matching '.if'");
@@ -94,7 +94,7 @@ final class ConditionalBlocks {
         return Optional.empty();
     }
 
-    /** Where the innermost block still open began. */
+    /** Returns the start of the innermost open block. */
     Optional<SourcePosition> unclosed() {
         return Optional.ofNullable(blocks.peek()).map(block -> block.start);
     }

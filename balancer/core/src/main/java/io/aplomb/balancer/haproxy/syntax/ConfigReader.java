@@ -10,11 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Reads configuration files into a tree. Takes everything that can be read and reports everything
- * that cannot, with the place; never throws for a bad text. Knows no keyword but those that steer
- * the reading itself: sections, conditional blocks, and {@code setenv} with its kin in global.
- */
+/** Parser from configuration files to a syntax tree. It reports each error with its position and continues; invalid input never causes an exception. It interprets only the keywords that affect parsing: sections, conditional blocks, and {@code setenv} and related directives in global. */
 public final class ConfigReader {
 
     private final ReadOptions options;
@@ -30,7 +26,7 @@ public final class ConfigReader {
         this.tree = new TreeBuilder(diagnostics, environment, options.peerGiven());
     }
 
-    /** Reads the files in their order, as one configuration. */
+    /** Parses the files in order as one configuration. */
     public static ConfigTree read(
             List<ConfigSource> sources, ReadOptions options, Diagnostics diagnostics) {
         ConfigReader reader = new ConfigReader(options, diagnostics);
@@ -41,7 +37,7 @@ public final class ConfigReader {
         return reader.tree.finish();
     }
 
-    /** Whether {@code .if} would find a condition true ({@code -cc}). */
+    /** Evaluates a condition as {@code .if} would ({@code -cc}). */
     public static boolean holds(String condition, ReadOptions options, Diagnostics diagnostics) {
         ConfigReader reader = new ConfigReader(options, diagnostics);
         reader.readLine(new SourceLine("-cc", 1, ".if " + condition));
@@ -102,7 +98,7 @@ public final class ConfigReader {
         }
     }
 
-    /** For most keywords of HAProxy an empty word ends the line; versions from 3.1 on say so. */
+    /** Warns about an empty token, which ends the line for most HAProxy keywords. HAProxy also warns since 3.1. */
     private void warnOfEmptyWord(List<Word> words) {
         words.subList(0, words.size() - 1).stream()
                 .filter(word -> word.text().isEmpty())

@@ -1,10 +1,4 @@
 package io.aplomb.balancer.haproxy.syntax;
 
-/**
- * One configuration file as read.
- *
- * @param name as the user gave it; appears in every diagnostic
- * @param text one character for each octet of the file (decoded as ISO-8859-1), so that what is
- *     sent on the wire is bit for bit what was written
- */
+/** Contents of one configuration file. @param name the file name as the operator specified it, shown in diagnostics @param text one char per byte of the file (ISO-8859-1), so that configured text reaches the wire unchanged */
 public record ConfigSource(String name, String text) {}

@@ -4,12 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * All sections of all files, in the order read.
- *
- * @param environment the variables as they stood after the last line ({@code setenv} and its kin
- *     applied)
- */
+/** Syntax tree of a configuration: the sections of all files, in order. @param environment the variables after the last line, with {@code setenv} and related directives applied */
 public record ConfigTree(List<Section> sections, Map<String, String> environment) {
 
     public ConfigTree {
@@ -17,17 +12,12 @@ public record ConfigTree(List<Section> sections, Map<String, String> environment
         environment = Map.copyOf(environment);
     }
 
-    /** The sections of one kind, in the order read. */
+    /** Returns the sections of one kind, in order. */
     public List<Section> of(SectionKind kind) {
         return sections.stream().filter(section -> section.kind() == kind).toList();
     }
 
-    /**
-     * The defaults section a section inherits from (manual, section 4): the one in front of it that
-     * it names after {@code from}; without {@code from}, for a proxy the last one in front of it,
-     * named or not, and for a defaults section none. Absent also when the named one does not exist,
-     * which the reader has reported.
-     */
+    /** Returns the defaults section from which a section inherits (manual section 4). With {@code from}, this is the preceding section of that name. Otherwise a proxy inherits from the last preceding defaults section, named or not, and a defaults section inherits nothing. Also empty if the named section does not exist, which the reader has reported. */
     public Optional<Section> defaultsFor(Section section) {
         if (!section.kind().inherits()) {
             return Optional.empty();

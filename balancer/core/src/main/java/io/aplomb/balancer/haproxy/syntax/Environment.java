@@ -6,10 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The variables while a configuration is read, and where the reading is. Values are octets, as the
- * text they become part of; outside they are Unicode. For one thread.
- */
+/** Environment variables and the current position during parsing. Values are stored as byte strings, like the text into which they expand, and converted from and to Unicode at the boundary. Not thread-safe. */
 final class Environment {
 
     private final Map<String, String> variables;
@@ -39,7 +36,7 @@ final class Environment {
         return variables.get(name);
     }
 
-    /** A pseudo-variable (manual, section 2.3): {@code .FILE .LINE .SECTION}; null if unknown. */
+    /** Returns a pseudo-variable ({@code .FILE}, {@code .LINE} or {@code .SECTION}; manual section 2.3), or null if it is unknown. */
     @Nullable String pseudo(String name) {
         return switch (name) {
             case ".FILE" -> file;

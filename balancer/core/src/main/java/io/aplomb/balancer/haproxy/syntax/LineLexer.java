@@ -6,20 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Cuts a line into words exactly as HAProxy 2.6 does (manual, sections 2.2 and 2.3).
- *
- * <p>What the manual leaves open was tried against the program:
- *
- * <ul>
- *   <li>a carriage return ends the line wherever it stands, inside quotes too;
- *   <li>a backslash in front of any other character stays in the word with that character;
- *   <li>inside double quotes the escapes mean the same as outside, {@code \$} in addition; outside
- *       double quotes {@code \$} is two characters;
- *   <li>an unset variable leaves an empty word when nothing else is in the word;
- *   <li>an empty word ({@code ""}) counts, except at the end of the line.
- * </ul>
- */
+/** Tokenizer that splits a line exactly as HAProxy 2.6 does (manual sections 2.2 and 2.3). <p>Behaviour that the manual leaves open was determined by testing HAProxy: <ul> <li>a carriage return ends the line anywhere, even inside quotes; <li>a backslash before a character that has no escape is kept along with that character; <li>escapes mean the same inside and outside double quotes, except that {@code \$} is an escape only inside them; <li>an unset variable yields an empty token if the token contains nothing else; <li>an empty token ({@code ""}) is kept, except at the end of the line. </ul> */
 final class LineLexer {
 
     /** HAProxy's MAX_LINE_ARGS. */
@@ -41,7 +28,7 @@ final class LineLexer {
         this.environment = environment;
     }
 
-    /** Cuts one line, given without its newline. */
+    /** Tokenizes one line, which must not include its newline. */
     static LexedLine lex(String line, Environment environment) {
         LineLexer lexer = new LineLexer(line, environment);
         lexer.run();
@@ -179,7 +166,7 @@ final class LineLexer {
         return true;
     }
 
-    /** Reads {@code -default}} or {@code }} and gives the value that applies. */
+    /** Consumes an optional {@code -default} and the closing brace, and returns the effective value. */
     private @Nullable String closeBrace(int brace, @Nullable String value) {
         int from = index;
         boolean hasDefault = charAt(index) == '-';
@@ -235,7 +222,7 @@ final class LineLexer {
         return at >= 0 && at < line.length() ? line.charAt(at) : 0;
     }
 
-    /** C's isspace(), as HAProxy uses it. */
+    /** Returns whether the character is whitespace according to C's isspace(), as in HAProxy. */
     private static boolean isBlank(char c) {
         return c == ' ' || (c >= '\t' && c <= '\r');
     }

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** How texts of one character an octet are shown to people. */
+/** Conversion of byte strings for display in diagnostics. */
 final class Octets {
 
     private Octets() {}
 
-    /** The text as UTF-8 would read it; unchanged when it is plain ASCII or not UTF-8. */
+    /** Decodes a byte string as UTF-8. Returns it unchanged if it is ASCII or not valid UTF-8. */
     static String display(String octets) {
         if (isAscii(octets)) {
             return octets;
@@ -26,7 +26,7 @@ final class Octets {
         return text.chars().allMatch(c -> c < 0x80);
     }
 
-    /** Where the octet at an index stands in the displayed line, from 0. */
+    /** Converts a byte index to a zero-based index in the displayed line. */
     static int displayIndex(String line, String displayed, int octetIndex) {
         if (displayed.length() == line.length()) {
             return octetIndex;

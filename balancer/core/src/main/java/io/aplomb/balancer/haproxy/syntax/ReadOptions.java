@@ -3,15 +3,7 @@ package io.aplomb.balancer.haproxy.syntax;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What a configuration may ask about its surroundings.
- *
- * @param environment the process's variables, {@code HAPROXY_LOCALPEER} included
- * @param features what {@code feature(NAME)} is true for
- * @param version the HAProxy version whose language is spoken, for {@code version_atleast()}
- * @param diag whether {@code .diag} lines speak (HAProxy's {@code -dD})
- * @param peerGiven whether {@code -L} overrules {@code localpeer}
- */
+/** Environment that a configuration can query while it is parsed. @param environment the process's variables, including {@code HAPROXY_LOCALPEER} @param features the names for which {@code feature(NAME)} is true @param version the emulated HAProxy version, for {@code version_atleast()} @param diag whether {@code .diag} lines are reported (HAProxy's {@code -dD}) @param peerGiven whether {@code -L} overrides {@code localpeer} */
 public record ReadOptions(
         Map<String, String> environment,
         Set<String> features,
@@ -19,10 +11,10 @@ public record ReadOptions(
         boolean diag,
         boolean peerGiven) {
 
-    /** The newest HAProxy whose grammar is taken whole; decides the version predicates. */
+    /** The newest HAProxy version whose grammar is fully accepted. Used by the version predicates. */
     public static final String LANGUAGE_VERSION = "3.2.0";
 
-    /** Named as in {@code haproxy -vv}. */
+    /** Supported features, named as in {@code haproxy -vv}. */
     public static final Set<String> FEATURES =
             Set.of(
                     "OPENSSL",
@@ -44,7 +36,7 @@ public record ReadOptions(
                     "TPROXY",
                     "ZLIB");
 
-    /** What builds of HAProxy may have and this program has not. */
+    /** Features that a HAProxy build may have but Aplomb lacks. */
     public static final Set<String> MISSING_FEATURES =
             Set.of(
                     "51DEGREES",

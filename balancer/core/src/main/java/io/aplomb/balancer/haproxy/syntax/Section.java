@@ -6,15 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One section: its opening line and the lines up to the next section.
- *
- * @param keyword the word that opened it
- * @param nameWord its name, or null when it has none (always there where the kind requires one)
- * @param fromWord the defaults section named after {@code from}, or null
- * @param extraWords what else stands on the opening line, such as the address of the obsolete
- *     {@code listen NAME IP:PORT}
- */
+/** One section: its opening line and the lines up to the next section. @param keyword the token that opens it @param nameWord its name, or null if it has none; always present if the kind requires one @param fromWord the name of the defaults section after {@code from}, or null @param extraWords any further tokens on the opening line, such as the address in the obsolete {@code listen NAME IP:PORT} */
 public record Section(
         SectionKind kind,
         Word keyword,
@@ -28,7 +20,7 @@ public record Section(
         statements = List.copyOf(statements);
     }
 
-    /** The name, or the empty text. */
+    /** Returns the name, or an empty string. */
     public String name() {
         return nameWord == null ? "" : nameWord.text();
     }
@@ -41,7 +33,7 @@ public record Section(
         return keyword.position();
     }
 
-    /** {@code frontend web}, {@code global}: as diagnostics name it. */
+    /** Returns the label used in diagnostics, such as {@code frontend web} or {@code global}. */
     public String label() {
         return nameWord == null ? kind.keyword() : kind.keyword() + " " + nameWord.text();
     }

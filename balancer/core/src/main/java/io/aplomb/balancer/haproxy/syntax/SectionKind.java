@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The sections of HAProxy 2.6 to 3.2. The first word of a line that is one of them opens it. */
+/** Kinds of section in HAProxy 2.6 to 3.2. A line that starts with one of these keywords opens a section. */
 public enum SectionKind {
     GLOBAL(Naming.NONE),
     DEFAULTS(Naming.OPTIONAL),
@@ -26,7 +26,7 @@ public enum SectionKind {
     TRACES(Naming.NONE),
     ACME(Naming.REQUIRED);
 
-    /** Whether the section's line takes a name. */
+    /** Whether the opening line takes a name. */
     enum Naming {
         NONE,
         OPTIONAL,
@@ -41,7 +41,7 @@ public enum SectionKind {
         this.keyword = name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The word that opens the section, such as {@code fcgi-app}. */
+    /** Returns the keyword that opens the section, such as {@code fcgi-app}. */
     public String keyword() {
         return keyword;
     }
@@ -50,22 +50,22 @@ public enum SectionKind {
         return naming;
     }
 
-    /** Whether the section is a proxy: it has inherited settings and takes part in traffic. */
+    /** Returns whether the section is a frontend, backend or listen section. */
     public boolean isProxy() {
         return this == FRONTEND || this == BACKEND || this == LISTEN;
     }
 
-    /** Whether the section may name the defaults section it inherits from (since 2.4). */
+    /** Returns whether the section can name a defaults section to inherit from (since 2.4). */
     public boolean inherits() {
         return isProxy() || this == DEFAULTS;
     }
 
-    /** Whether traffic enters through the section. */
+    /** Returns whether the section accepts traffic. */
     public boolean hasFrontend() {
         return this == FRONTEND || this == LISTEN;
     }
 
-    /** Whether the section has servers. */
+    /** Returns whether the section has servers. */
     public boolean hasBackend() {
         return this == BACKEND || this == LISTEN;
     }

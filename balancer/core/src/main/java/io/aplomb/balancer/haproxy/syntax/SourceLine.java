@@ -4,7 +4,7 @@ import io.aplomb.balancer.haproxy.syntax.LexedLine.Token;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.Word;
 
-/** A line of a file and the positions in it. Indexes count octets, positions what is shown. */
+/** One line of a file, which maps byte indexes to displayed column positions. */
 record SourceLine(String file, int number, String text, String displayed) {
 
     SourceLine(String file, int number, String text) {

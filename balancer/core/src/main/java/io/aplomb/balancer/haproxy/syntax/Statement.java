@@ -5,14 +5,10 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/**
- * One line inside a section.
- *
- * @param words at least one; without the {@code no} or {@code default} in front
- */
+/** One line inside a section. @param words at least one token, without any {@code no} or {@code default} prefix */
 public record Statement(Modifier modifier, List<Word> words) {
 
-    /** What stood in front of the keyword (manual, section 4.1 "no option"). */
+    /** Prefix before the keyword (manual section 4.1 "no option"). */
     public enum Modifier {
         NONE(""),
         NO("no"),
@@ -24,7 +20,7 @@ public record Statement(Modifier modifier, List<Word> words) {
             this.keyword = keyword;
         }
 
-        /** The word as written. */
+        /** Returns the prefix as written. */
         public String keyword() {
             return keyword;
         }
@@ -35,7 +31,7 @@ public record Statement(Modifier modifier, List<Word> words) {
         Check.argument(!words.isEmpty(), "a statement has a keyword");
     }
 
-    /** The first word. */
+    /** Returns the first token. */
     public Word keyword() {
         return words.getFirst();
     }
@@ -44,12 +40,12 @@ public record Statement(Modifier modifier, List<Word> words) {
         return words.size();
     }
 
-    /** The text of a word, counted from the keyword at 0; empty past the end, as in HAProxy. */
+    /** Returns the text of a token, where the keyword is at index 0. As in HAProxy, it is empty past the end. */
     public String text(int index) {
         return index < words.size() ? words.get(index).text() : "";
     }
 
-    /** The words from an index on. */
+    /** Returns the tokens from an index on. */
     public List<Word> from(int index) {
         return words.subList(Math.min(index, words.size()), words.size());
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts lines into sections and runs the lines of global that change the variables. */
+/** Builder that groups lines into sections and applies the global directives that change environment variables. */
 final class TreeBuilder {
 
     private final Diagnostics diagnostics;
@@ -96,7 +96,7 @@ final class TreeBuilder {
         return new Section(kind, words.getFirst(), name, from, rest, List.of());
     }
 
-    /** Manual, section 4: letters, digits, dash, underscore, dot, colon; free for defaults. */
+    /** Validates a section name: letters, digits, dash, underscore, dot and colon (manual section 4). Names of defaults sections are unrestricted. */
     private void checkName(SectionKind kind, Word name) {
         if (kind == SectionKind.DEFAULTS) {
             return;

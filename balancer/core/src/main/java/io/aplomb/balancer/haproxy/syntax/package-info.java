@@ -1,4 +1,4 @@
-/** HAProxy's configuration text: lines, words, conditional blocks, and the tree made of them. */
+/** Syntax of HAProxy's configuration files: lines, tokens, conditional blocks and the resulting tree. */
 @NullMarked
 package io.aplomb.balancer.haproxy.syntax;
 

@@ -2,16 +2,7 @@ package io.aplomb.balancer.haproxy.value;
 
 import io.aplomb.balancer.model.EndpointSpec;
 
-/**
- * An address as written in {@code bind}, {@code server}, {@code log} and their kin.
- *
- * @param endpoint with the (first) port; port 0 when none was written
- * @param ports how the port was written
- * @param lastPort end of a port range, the port itself without one
- * @param offset what {@code +N} or {@code -N} adds to the client's port, 0 without
- * @param transport what the prefix forces
- * @param family what the prefix forces
- */
+/** Parsed address of a {@code bind}, {@code server}, {@code log} or similar line. @param endpoint the address with its first port, or port 0 if none was written @param ports the form of the port @param lastPort the end of a port range, or else the port itself @param offset the {@code +N} or {@code -N} added to the client's port, or 0 @param transport the transport that the prefix forces @param family the address family that the prefix forces */
 public record Address(
         EndpointSpec endpoint,
         Ports ports,
@@ -20,7 +11,7 @@ public record Address(
         Transport transport,
         Family family) {
 
-    /** How the port was written. */
+    /** Form in which the port was written. */
     public enum Ports {
         NONE,
         ONE,

@@ -13,19 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Reads addresses (manual, section 11): {@code *:80}, {@code :80}, {@code 10.0.0.1:8000-8010},
- * {@code ::1:80} (the last colon divides), {@code [::1]:80}, {@code name:80}, {@code /path}, and
- * the prefixes of families, socket types and protocols.
- */
+/** Parser for addresses (manual section 11): {@code *:80}, {@code :80}, {@code 10.0.0.1:8000-8010}, {@code ::1:80} (split at the last colon), {@code [::1]:80}, {@code name:80} and {@code /path}, with optional family, socket type and protocol prefixes. */
 public final class AddressParser {
 
-    /** What the keyword at hand permits in its address. */
+    /** Feature that a keyword permits or requires in its address. */
     public enum Rule {
         PORT_MANDATORY,
         PORT_RANGE,
         PORT_OFFSET,
-        /** The address may be a name. */
+        /** The address may be a host name. */
         NAME,
         DATAGRAM
     }
@@ -83,7 +79,7 @@ public final class AddressParser {
         this.rules = rules;
     }
 
-    /** Reads one address. */
+    /** Parses one address. */
     public static Address parse(String text, Set<Rule> rules) throws InvalidValueException {
         if (Placeholders.isPlaceholder(text)) {
             throw new InvalidValueException(Placeholders.message(text));
@@ -91,7 +87,7 @@ public final class AddressParser {
         return new AddressParser(text, rules).read();
     }
 
-    /** Reads addresses divided by commas, as {@code bind} takes them. */
+    /** Parses a comma-separated list of addresses, as used by {@code bind}. */
     public static List<Address> parseList(String text, Set<Rule> rules)
             throws InvalidValueException {
         List<Address> found = new ArrayList<>();
@@ -101,7 +97,7 @@ public final class AddressParser {
         return List.copyOf(found);
     }
 
-    /** All the names that may stand in front of an {@code @}. */
+    /** Returns all prefixes that may precede an {@code @}. */
     static List<String> prefixNames() {
         return PREFIXES.keySet().stream().sorted().toList();
     }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.value;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A word that is not a value of the wanted kind. The message is ready to be shown. */
+/** Signals a token that is not a valid value of the expected kind. The message is suitable for display. */
 public final class InvalidValueException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -19,12 +19,12 @@ public final class InvalidValueException extends Exception {
         this.advice = advice;
     }
 
-    /** The message; never null. */
+    /** Returns the message, never null. */
     public String problem() {
         return String.valueOf(getMessage());
     }
 
-    /** What to write instead, when known. */
+    /** Returns a suggested correction, if there is one. */
     public Optional<String> advice() {
         return Optional.ofNullable(advice);
     }

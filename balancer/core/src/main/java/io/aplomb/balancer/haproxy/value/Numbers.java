@@ -1,11 +1,11 @@
 package io.aplomb.balancer.haproxy.value;
 
-/** Numbers that stop at a limit instead of wrapping. */
+/** Arithmetic and parsing that saturate at a limit instead of overflowing. */
 final class Numbers {
 
     private Numbers() {}
 
-    /** How many decimal digits the text starts with. */
+    /** Returns the number of decimal digits at the start of the text. */
     static int leadingDigits(String text) {
         int count = 0;
         while (count < text.length() && text.charAt(count) >= '0' && text.charAt(count) <= '9') {
@@ -14,7 +14,7 @@ final class Numbers {
         return count;
     }
 
-    /** The value of decimal digits, at most the cap. */
+    /** Parses decimal digits, limiting the result to the cap. */
     static long parseCapped(String digits, long cap) {
         long value = 0;
         for (int i = 0; i < digits.length(); i++) {

@@ -2,11 +2,7 @@ package io.aplomb.balancer.haproxy.value;
 
 import java.util.regex.Pattern;
 
-/**
- * Recognises addresses that a document left for its reader to fill in, such as {@code
- * 192.168.6.ABC:8989} or {@code 10.0.x.x}: four parts, the first a number, one at least of up to
- * three capital letters or of x, y, z, n.
- */
+/** Detection of placeholder addresses copied from documentation, such as {@code 192.168.6.ABC:8989} or {@code 10.0.x.x}. A placeholder has four parts: the first is a number, and at least one other consists of up to three capital letters or of x, y, z or n. */
 public final class Placeholders {
 
     public static final String MESSAGE_SUFFIX = "is a placeholder; put your own address";
@@ -26,7 +22,7 @@ public final class Placeholders {
         return QUAD.matcher(word).matches() && !NUMBERS_ONLY.matcher(word).matches();
     }
 
-    /** What is said about one. */
+    /** Returns the error message for a placeholder. */
     public static String message(String word) {
         return "'" + word + "' " + MESSAGE_SUFFIX;
     }

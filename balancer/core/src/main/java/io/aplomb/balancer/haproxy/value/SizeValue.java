@@ -1,14 +1,14 @@
 package io.aplomb.balancer.haproxy.value;
 
-/** Sizes and counts with the suffixes k, m and g (powers of 1024), in either case. */
+/** Parser for sizes and counts with the case-insensitive suffixes k, m and g (powers of 1024). */
 public final class SizeValue {
 
-    /** HAProxy keeps sizes in 32 bits. */
+    /** The maximum size, because HAProxy stores sizes in 32 bits. */
     public static final long MAX = 0xFFFF_FFFFL;
 
     private SizeValue() {}
 
-    /** Reads a size; at most {@link #MAX}. */
+    /** Parses a size of at most {@link #MAX}. */
     public static long parse(String text) throws InvalidValueException {
         int digits = Numbers.leadingDigits(text);
         String suffix = text.substring(digits);
@@ -37,7 +37,7 @@ public final class SizeValue {
         return size;
     }
 
-    /** Reads a whole number in a range; the message names the range. */
+    /** Parses an integer within inclusive bounds. */
     public static long parseInteger(String text, long min, long max) throws InvalidValueException {
         boolean negative = text.startsWith("-");
         String digits = negative ? text.substring(1) : text;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.haproxy.value;
 
-/** Times as HAProxy writes them (manual, section 2.5). */
+/** Parser for HAProxy's time format (manual section 2.5). */
 public final class TimeValue {
 
     /** HAProxy's largest timer, about 24.8 days. */
@@ -10,22 +10,12 @@ public final class TimeValue {
 
     private TimeValue() {}
 
-    /**
-     * Reads a time whose unit is milliseconds when none is written.
-     *
-     * @return milliseconds, rounded up so that a time above 0 never becomes 0; at most {@link
-     *     #MAX_MS}
-     */
+    /** Parses a time whose default unit is milliseconds. @return milliseconds, rounded up so that a positive time never becomes 0; at most {@link #MAX_MS} */
     public static long parseMs(String text) throws InvalidValueException {
         return parseMs(text, "ms");
     }
 
-    /**
-     * Reads a time.
-     *
-     * @param defaultUnit what a bare number counts: one of {@code us ms s m h d}
-     * @return milliseconds, as above
-     */
+    /** Parses a time. @param defaultUnit the unit of a bare number: one of {@code us ms s m h d} @return milliseconds, rounded up; at most {@link #MAX_MS} */
     public static long parseMs(String text, String defaultUnit) throws InvalidValueException {
         int digits = Numbers.leadingDigits(text);
         if (digits == 0) {

@@ -1,4 +1,4 @@
-/** The values of HAProxy's language: times, sizes, addresses. Pure functions of one word. */
+/** Parsers for the values in HAProxy's language: times, sizes and addresses. Each is a pure function of one token. */
 @NullMarked
 package io.aplomb.balancer.haproxy.value;
 

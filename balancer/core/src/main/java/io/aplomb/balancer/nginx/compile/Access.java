@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a location lets in. */
+/** Translator of a location's access control: body size limit, {@code allow}, {@code deny} and basic authentication. */
 final class Access {
 
     private static final long DEFAULT_BODY_BYTES = 1 << 20;
@@ -25,7 +25,7 @@ final class Access {
         this.findings = findings;
     }
 
-    /** What nginx looks at before it rewrites anything. */
+    /** Writes the body size check, which nginx performs before any rewriting. */
     void size(Location location, Guard guard) throws Refusal {
         Level level = location.level();
         long bytes = level.bytes("client_max_body_size", DEFAULT_BODY_BYTES, findings);
@@ -35,14 +35,14 @@ final class Access {
                     guard.and("req.hdr_val(content-length)", "gt", "" + bytes),
                     location.at(),
                     413);
-            // For bodies that do not tell their length.
+            // Covers bodies without a declared length.
             if (bytes <= SizeValue.MAX) {
                 rules.add(guard, location.at(), "http-request", "set-max-body", "" + bytes);
             }
         }
     }
 
-    /** By address and by password: both must do, or with {@code satisfy any} one of them. */
+    /** Writes the address and password checks. Both must pass, or either with {@code satisfy any}. */
     void write(Level level, Guard guard) throws Refusal {
         Word realm = level.value("auth_basic").filter(word -> !word.is("off")).orElse(null);
         Word file = level.value("auth_basic_user_file").orElse(null);
@@ -53,7 +53,8 @@ final class Access {
         if (realm == null || file == null) {
             return;
         }
-        // The server might believe another line than the one that was checked.
+        // Reject duplicate headers: the server might trust a different one from the one that was
+        // checked.
         answers.page(guard.and("req.fhdr_cnt(authorization)", "gt", "1"), realm, 400);
         if (isAnyEnough(level)) {
             for (Denial each : denials) {
@@ -70,14 +71,14 @@ final class Access {
         if (Text.hasVariables(realm.text())) {
             throw findings.refuse(
                     realm,
-                    "the realm is the same for all requests",
+                    "the realm cannot contain variables",
                     "to let some addresses in without a password, write 'satisfy any' and 'allow'");
         }
         Guard stranger = guard.andNot("http_auth(" + users.listOf(file) + ")");
         rules.add(stranger, realm, "http-request", "auth", "realm", realm.text());
     }
 
-    /** Requests that a {@code deny} is the first line to fit. */
+    /** The requests for which a {@code deny} is the first matching line. */
     record Denial(Word at, Guard guard) {}
 
     static List<Denial> denials(Level level, Guard guard) {
@@ -98,7 +99,7 @@ final class Access {
         return denials;
     }
 
-    /** Requests that no line fits, if there can be any. */
+    /** Returns the guard for requests that match no line, or empty if there can be none. */
     private static Optional<Guard> unlisted(Level level, Guard guard) {
         Guard open = guard;
         for (Directive line : lines(level)) {
@@ -132,17 +133,17 @@ final class Access {
         return lines;
     }
 
-    /** The words for a sample in a network. */
+    /** Returns the ACL tokens that test whether a sample is in a network. */
     static String[] isIn(String sample, Word address) {
         return new String[] {ofFamily(sample, address), "-m", "ip", network(address)};
     }
 
-    /** An ACL alone finds 2002:a00:1:: in 10.0.0.0/8, and all of IPv4 in ::/0. */
+    /** Restricts the sample to the network's family. A plain ACL would find 2002:a00:1:: in 10.0.0.0/8, and every IPv4 address in ::/0. */
     static String ofFamily(String sample, Word address) {
         return sample + (address.text().contains(":") ? ",ip_only(6)" : ",ip_only(4)");
     }
 
-    /** Leading zeros mean nothing to nginx, and octal to an ACL. */
+    /** Strips leading zeros, which nginx ignores but an ACL reads as octal. */
     static String network(Word address) {
         return address.text().replaceAll("(?<![^.])0+(?=[0-9])", "");
     }

@@ -9,14 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code access_log} and {@code log_format}: lines to syslog, standard output or error. */
+/** Translator of {@code access_log} and {@code log_format}, for syslog, standard output and standard error. */
 final class AccessLog {
 
     private static final String COMBINED =
             "$remote_addr - $remote_user [$time_local] \"$request\" $status $body_bytes_sent"
                     + " \"$http_referer\" \"$http_user_agent\"";
 
-    /** What only the end of a request tells, in HAProxy's log variables. */
+    /** HAProxy log formats for the nginx variables that are evaluated when the request is logged. */
     private static final Map<String, String> FIGURES =
             Map.ofEntries(
                     entry("remote_addr", "%ci"),
@@ -46,27 +46,21 @@ final class AccessLog {
     private final Findings findings;
     private boolean formatted;
 
-    /**
-     * @param formats {@code log_format} lines by name
-     */
+    /** Creates a translator. @param formats the {@code log_format} lines by name */
     AccessLog(SectionDraft section, Map<String, Directive> formats, Findings findings) {
         this.section = section;
         this.formats = formats;
         this.findings = findings;
     }
 
-    /** The {@code log_format} lines of a block by name. */
+    /** Returns a block's {@code log_format} lines by name. */
     static Map<String, Directive> formats(Level level) {
         Map<String, Directive> all = new HashMap<>();
         level.all("log_format").forEach(each -> all.put(each.text(0), each));
         return all;
     }
 
-    /**
-     * The lines in force; the format of the first of them counts for all.
-     *
-     * @param own formats of variables that are otherwise in this kind of block
-     */
+    /** Writes the effective log targets. The format of the first applies to all. @param own formats for variables that differ in this kind of block */
     void write(Level level, Text text, Map<String, String> own) throws Refusal {
         for (Directive line : level.all("access_log")) {
             Word place = line.at(0);
@@ -77,7 +71,7 @@ final class AccessLog {
             section.add(place, target);
             line.arguments().stream()
                     .filter(word -> word.text().startsWith("if="))
-                    .forEach(word -> findings.notice(word, "this has no effect: all are logged"));
+                    .forEach(word -> findings.notice(word, "this has no effect: all requests are logged"));
             if (!formatted) {
                 String format = text.with(FIGURES).with(own).formatAfterwards(place, format(line));
                 section.add(place, "log-format", format);
@@ -86,7 +80,7 @@ final class AccessLog {
         }
     }
 
-    /** {@code access_log off} of the place that answers; after {@link #write}. */
+    /** Writes the rule for {@code access_log off} in the responding block. Call it after {@link #write}. */
     void silence(Level level, Guard guard) {
         for (Directive line : level.all("access_log")) {
             if (formatted && line.at(0).is("off")) {
@@ -127,7 +121,7 @@ final class AccessLog {
                 case "server" -> server = value.startsWith("unix:") ? value.substring(5) : value;
                 case "facility" -> facility = value;
                 case "severity" -> severity = value;
-                // The tag is the program's; the host's name is always sent.
+                // The tag is always the program's, and the host name is always sent.
                 default -> {}
             }
         }

@@ -4,10 +4,10 @@ import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 
-/** The headers that a block adds to what goes out: {@code add_header}, {@code expires}. */
+/** Translator of the directives that add response headers: {@code add_header} and {@code expires}. */
 final class AnswerHeaders {
 
-    /** Answers that get them without {@code always}. */
+    /** Condition for the statuses that get the headers without {@code always}. */
     private static final String[] GOOD = {
         "status", "200", "201", "204", "206", "301", "302", "303", "304", "307", "308"
     };
@@ -27,12 +27,13 @@ final class AnswerHeaders {
         }
     }
 
-    /** nginx adds no header without a value. */
+    /** Writes one header. Like nginx, omits it if its value is empty. */
     private void header(Directive header, Guard guard, Text text) throws Refusal {
         Guard when = header.text(2).equals("always") ? guard : guard.and(GOOD);
         Word value = header.at(1);
         String name = header.text(0);
-        // The length is the business of framing alone; sites add it to answers that have no body.
+        // Message framing alone determines Content-Length. Some sites add it to responses without
+        // a body.
         if (value.text().isEmpty() || name.equalsIgnoreCase("content-length")) {
             return;
         }
@@ -49,7 +50,7 @@ final class AnswerHeaders {
         Word at = line.at(0);
         if (line.arguments().size() > 1 || at.text().startsWith("@") || at.text().contains("$")) {
             throw findings.refuse(
-                    at, "only a fixed time from now is available", "write such as: expires 1h;");
+                    at, "only a fixed time from now is available", "write for example: expires 1h;");
         }
         switch (at.text()) {
             case "off" -> {}

@@ -5,7 +5,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** What servers say of their own addresses, in redirects and cookies, becomes the proxy's. */
+/** Translator of the directives that replace upstream addresses in redirects and cookies with the proxy's. */
 final class AnswerRewrites {
 
     private final SectionDraft rules;
@@ -16,11 +16,7 @@ final class AnswerRewrites {
         this.findings = findings;
     }
 
-    /**
-     * {@code proxy_redirect default}.
-     *
-     * @param path the end of the address
-     */
+    /** Writes {@code proxy_redirect default}. @param path the path part of the address */
     void ownAddress(Location location, String address, String path, Guard guard, Text text)
             throws Refusal {
         List<Directive> given = location.level().all("proxy_redirect");
@@ -30,7 +26,7 @@ final class AnswerRewrites {
         }
     }
 
-    /** The directives that name what is replaced, and by what. */
+    /** Writes the directives with an explicit pattern and replacement. */
     void write(Level level, Guard guard, Text text) throws Refusal {
         for (Directive each : pairs(level, "proxy_redirect")) {
             redirect(each.at(1), each.text(0), each.text(1), guard, text);
@@ -50,7 +46,7 @@ final class AnswerRewrites {
         for (Directive each : pairs) {
             if (each.text(0).startsWith("~") || Text.hasVariables(each.text(0))) {
                 throw findings.refuse(
-                        each.at(0), "only plain texts are replaced here", "write the text itself");
+                        each.at(0), "only literal text can be replaced here", "write the text without regular expressions or variables");
             }
         }
         return pairs;
@@ -75,7 +71,7 @@ final class AnswerRewrites {
     }
 
     private void redirect(Word at, String from, String to, Guard guard, Text text) throws Refusal {
-        // What is replaced by a path becomes a whole address, as in nginx.
+        // As in nginx, a replacement that is a path becomes an absolute URL.
         String whole = to.startsWith("/") ? "$scheme://$host${redirect_port}" + to : to;
         rules.add(
                 guard,
@@ -87,7 +83,7 @@ final class AnswerRewrites {
                 text.formatAfterwards(at, whole) + "\\1");
     }
 
-    /** The expression that matches just this text. */
+    /** Returns a regular expression that matches the text literally. */
     private static String plain(String text) {
         return text.replaceAll("([^A-Za-z0-9/_:-])", "\\\\$1");
     }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code return}: answers that need no server. */
+/** Translator of {@code return} and other responses that the proxy generates itself. */
 final class Answers {
 
     static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
-    /** What makes a whole address of a path. */
+    /** Prefix that turns a path into an absolute URL. */
     static final String ORIGIN = "$scheme://$host$redirect_port";
 
-    /** Closes the connection without an answer. */
+    /** nginx's status for closing the connection without a response. */
     private static final int SILENCE = 444;
 
     private static final Map<String, String> TYPES =
@@ -82,12 +82,12 @@ final class Answers {
                 reply(status, typeIn(level), "lf-string", text.format(directive.at(1))));
     }
 
-    /** An error of a place, which may have an {@code error_page} for it. */
+    /** Writes an error response, honouring the block's {@code error_page}. */
     void error(Level level, Guard guard, Word at, int status) {
         errors.write(level, guard, at, status);
     }
 
-    /** The answer with a page that names the status. */
+    /** Writes a response with the default page for the status. */
     void page(Guard guard, Word at, int status) {
         answer(guard, at, reply(status));
     }
@@ -98,9 +98,9 @@ final class Answers {
         rules.add(guard, at, words.toArray(String[]::new));
     }
 
-    /** What follows {@code return} in a rule, for a page that names the status. */
+    /** Returns the arguments of a {@code return} action that sends the default page for the status. */
     static List<String> reply(int status) {
-        // RFC 9110 section 15.3.5: there is no content to speak of.
+        // A 204 response has no content (RFC 9110 section 15.3.5).
         return reply(status, "text/html", "string", status == 204 ? "" : page(status));
     }
 
@@ -110,7 +110,7 @@ final class Answers {
                 : List.of("status", "" + status, "content-type", type, kind, body);
     }
 
-    /** The answer with a file of this machine, as it is when the configuration is read. */
+    /** Writes a response with a local file, as read at configuration load time. */
     void file(Guard guard, Word at, String path) {
         answer(guard, at, reply(200, typeOf(path), "file", path));
     }
@@ -120,12 +120,12 @@ final class Answers {
         return TYPES.getOrDefault(ending, "application/octet-stream");
     }
 
-    /** The type of the texts of a place. */
+    /** Returns the block's {@code default_type}. */
     static String typeIn(Level level) {
         return level.value("default_type").map(Word::text).orElse("text/plain");
     }
 
-    /** Sends the client elsewhere; a path becomes a whole address, as nginx has it. */
+    /** Writes a redirect. As in nginx, a path becomes an absolute URL. */
     void redirect(Guard guard, Word at, String target, int status, Text text) throws Refusal {
         String whole = target.startsWith("/") ? text.format(at, ORIGIN) + target : target;
         rules.add(
@@ -139,14 +139,14 @@ final class Answers {
                 Integer.toString(status));
     }
 
-    /** A page that names the status. */
+    /** Returns the default HTML page for a status. */
     static String page(int status) {
         String title = (status + " " + reason(status)).strip();
         return "<html>\r\n<head><title>%s</title></head>\r\n<body><h1>%s</h1></body>\r\n</html>\r\n"
                 .formatted(title, title);
     }
 
-    /** A whole response with a page, for what the proxy answers by itself. */
+    /** Returns a complete HTTP response, for use as an error file. */
     static String message(int status, String field, String page) {
         return "HTTP/1.1 %d %s\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
                 .formatted(status, reason(status), field, page.length(), page);
@@ -170,7 +170,7 @@ final class Answers {
         };
     }
 
-    /** Directives that say what a place answers. */
+    /** Returns whether the directives include a {@code return}. */
     static boolean isAnswered(List<Directive> directives) {
         return directives.stream().anyMatch(each -> each.is("return"));
     }

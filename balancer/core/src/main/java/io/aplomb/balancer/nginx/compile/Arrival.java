@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * What a server does to a request before any variable is read: which headers count, and whose
- * request it is.
- */
+/** Translator of the steps that a server applies to a request before any variable is read: header filtering and determining the client's address. */
 final class Arrival {
 
-    /** Addresses of a header that are looked at, from its end. */
+    /** Maximum number of addresses examined, from the end of a header. */
     private static final int MAX_HOPS = 10;
 
     private static final String PROXIED_PORT = "var(txn.proxy_protocol_port)";
@@ -23,7 +20,7 @@ final class Arrival {
     private final SectionDraft rules;
     private final Findings findings;
 
-    /** Whether any header with more than letters, digits and - in its name may go on. */
+    /** Whether any header name with characters other than letters, digits and hyphens may pass. */
     private final boolean oddNames;
 
     Arrival(SectionDraft rules, List<VirtualServer> servers, Findings findings) {
@@ -40,9 +37,7 @@ final class Arrival {
                         .anyMatch(header -> !header.text(0).matches("[A-Za-z0-9-]+"));
     }
 
-    /**
-     * The option costs less than a rule, but it is for all servers and for headers they set too.
-     */
+    /** Enables the header name option if possible. It is cheaper than a rule, but applies to all servers and to the headers that they set. */
     void begin(Word at, Variables variables) {
         if (oddNames) {
             variables.readUnderscores();
@@ -51,12 +46,7 @@ final class Arrival {
         }
     }
 
-    /**
-     * Anyone can send a header of the PROXY protocol: its addresses count only after {@code
-     * set_real_ip_from}.
-     *
-     * @param phase the words that the rules begin with
-     */
+    /** Saves the addresses of a PROXY header and restores the connection's own. Any client can send the header, so it is trusted only through {@code set_real_ip_from}. @param phase the tokens that start each rule */
     static void doubtProxyHeader(SectionDraft rules, Word at, List<String> phase) {
         Guard told = Guard.ALWAYS.and("fc_rcvd_proxy");
         rules.add(told, at, rule(phase, "set-" + Variables.PROXIED, "src"));
@@ -91,7 +81,7 @@ final class Arrival {
         }
     }
 
-    /** {@code set_real_ip_from}: the PROXY header of a trusted neighbour says who the client is. */
+    /** Writes {@code set_real_ip_from} for the PROXY protocol: a trusted peer's header supplies the client's address. */
     static void believeProxyHeader(
             Level level, Guard guard, SectionDraft rules, List<String> phase) {
         List<Directive> trusted = level.all("set_real_ip_from");
@@ -103,7 +93,7 @@ final class Arrival {
         }
     }
 
-    /** The same for a field of the request. */
+    /** Writes {@code set_real_ip_from} for a request header. */
     private void believeField(Level level, Guard guard, String header) throws Refusal {
         List<Directive> trusted = level.all("set_real_ip_from");
         for (Directive each : trusted) {
@@ -126,7 +116,7 @@ final class Arrival {
         }
     }
 
-    /** A condition for each version of IP that the lines name. */
+    /** Returns one condition for each IP version that the lines use. */
     private static List<String[]> isTrusted(List<Directive> trusted, String neighbour) {
         Map<String, List<String>> networks = new LinkedHashMap<>();
         for (Directive each : trusted) {
@@ -145,7 +135,7 @@ final class Arrival {
         return Stream.concat(phase.stream(), Stream.of(action, argument)).toArray(String[]::new);
     }
 
-    /** Not req.hdr_ip: a quote from the client would hide what trusted neighbours append. */
+    /** Returns the sample for one hop. Avoids req.hdr_ip, where a quote from the client would hide what trusted peers append. */
     private static String hop(String header, int number) {
         String list =
                 header.equalsIgnoreCase("x-forwarded-for") ? "req.fhdr_list(%s)" : "req.fhdr(%s,1)";

@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The backends: one for each upstream, and one more for each further way in which locations want it
- * treated (timeouts, TLS, when the next server is tried).
- */
+/** Generator of backend sections: one per upstream, plus one for each additional combination of settings (timeouts, TLS, retries) with which locations use it. */
 final class Backends {
 
     private static final int DNS_PORT = 53;
@@ -25,10 +22,7 @@ final class Backends {
     private final Map<List<List<String>>, String> suffixes = new LinkedHashMap<>();
     private final Map<String, Section> sections = new LinkedHashMap<>();
 
-    /**
-     * @param taken names of other sections: {@code http} and {@code stream} have upstreams of their
-     *     own
-     */
+    /** Creates a generator. @param taken the names of other sections, since {@code http} and {@code stream} have separate upstreams */
     Backends(Map<String, Upstream> upstreams, Set<String> taken, Findings findings) {
         this.taken = taken;
         this.upstreams = upstreams;
@@ -43,13 +37,13 @@ final class Backends {
         return upstreams;
     }
 
-    /** The name of the backend for an upstream treated as a location wants it. */
+    /** Returns the name of the backend for an upstream with these settings, creating it if necessary. */
     String use(Upstream upstream, Treatment wanted) {
         Treatment treatment = upstream.idleConnections() > 0 ? wanted : wanted.withoutConnections();
         return make(upstream, treatment);
     }
 
-    /** The name of a new backend, for copies of requests, which pass these rules. */
+    /** Creates a backend that applies these rules to mirrored requests, and returns its name. */
     String forCopies(Upstream upstream, Treatment treatment, SectionDraft rules) {
         String name = name(upstream) + "~mirror" + sections.size();
         sections.put(name, section(name, upstream, treatment, rules));
@@ -70,11 +64,7 @@ final class Backends {
         return name;
     }
 
-    /**
-     * Makes a backend of each upstream, for a choice by name.
-     *
-     * @return what follows the upstream's name in that of the backend
-     */
+    /** Creates a backend for every upstream, for selection by name at run time. @return the suffix that follows the upstream's name in the backend's name */
     String useAll(Treatment treatment) {
         upstreams.values().forEach(each -> make(each, treatment));
         return suffix(treatment);
@@ -119,10 +109,7 @@ final class Backends {
         return section.build();
     }
 
-    /**
-     * A server whose name stands in a variable: nginx starts without it and asks its {@code
-     * resolver}, which is why sites write it so.
-     */
+    /** Returns an upstream for a server named through a variable. nginx starts even if the name does not resolve and then uses its {@code resolver}, which is why sites use this form. */
     Upstream lookedUp(Upstream server, Level level) {
         String address = server.name();
         if (address.matches("[0-9.:]+|\\[.*|unix@.*")) {
@@ -142,7 +129,7 @@ final class Backends {
         return new Upstream(server.at(), address, List.of(only), List.of(), null, 0);
     }
 
-    /** The name of the section with the name servers of a line. */
+    /** Creates the resolvers section for a {@code resolver} line and returns its name. */
     private String resolver(Directive line) {
         List<String> asked =
                 line.arguments().stream()
@@ -159,7 +146,7 @@ final class Backends {
         return name;
     }
 
-    /** The upstream of that name; else the name is that of a server. */
+    /** Returns the upstream with this name or, if there is none, treats the name as a single server. */
     Upstream named(Word at, String name, int defaultPort) throws Refusal {
         Upstream known = upstreams.get(name);
         if (known != null) {

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** An address to listen at as a {@code bind} line, with the certificates of its servers. */
+/** Translator of a listening address and its servers' certificates to a {@code bind} line. */
 final class Binding {
 
     private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
@@ -17,11 +17,7 @@ final class Binding {
     private final SectionDraft global;
     private final Findings findings;
 
-    /**
-     * @param folder that of the configuration, where relative paths begin; ends with a slash, or is
-     *     empty
-     * @param global is told where the keys are
-     */
+    /** Creates a translator. @param folder the configuration directory, the base of relative paths; ends with a slash or is empty @param global receives the locations of the key files */
     Binding(String folder, SectionDraft global, Findings findings) {
         this.global = global;
         this.folder = folder;
@@ -67,7 +63,7 @@ final class Binding {
     }
 
     private String absolute(Word path) {
-        // With single slashes, as the engine knows the certificate whose key it looks for.
+        // Collapse slashes, because the proxy looks up a key by its certificate's normalized path.
         return (path.text().startsWith("/") ? path.text() : folder + path.text())
                 .replaceAll("/+", "/");
     }
@@ -80,7 +76,7 @@ final class Binding {
         int least = VERSIONS.size();
         int most = -1;
         for (Word word : protocols.arguments()) {
-            // No library of today speaks them, nginx's neither.
+            // No current TLS library supports these, including nginx's.
             if (word.is("SSLv2") || word.is("SSLv3")) {
                 continue;
             }

@@ -5,27 +5,25 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code $1} and its kin, and the groups that have names, as variables. */
+/** Translator of regex captures, {@code $1} to {@code $9} and named groups, to log formats. */
 final class Captures {
 
-    /** An escaped character, a class, or the opening of a group that captures. */
+    /** An escaped character, a character class, or the start of a capturing group. */
     private static final Pattern PIECE =
             Pattern.compile(
                     "\\\\.|\\[(?:\\\\.|[^]\\\\])*+]|(\\()(?:\\?(?:P?<|')(\\w+)[>']|(?!\\?))");
 
-    /** What a replacement can refer to. */
+    /** Highest group number that a replacement can refer to. */
     private static final int MAX_GROUPS = 9;
 
     private Captures() {}
 
-    /** Formats by name; they give nothing where the expression does not match the sample. */
+    /** Returns the formats by variable name. They render nothing if the expression does not match the sample. */
     static Map<String, String> of(String sample, String expression, boolean anyCase) {
         return of(sample, expression, anyCase, "");
     }
 
-    /**
-     * @param converters what each group passes through, each after a comma
-     */
+    /** Returns the formats by variable name. @param converters converters to apply to each group, each preceded by a comma */
     static Map<String, String> of(
             String sample, String expression, boolean anyCase, String converters) {
         Map<String, String> formats = new HashMap<>();

@@ -6,27 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * {@code ssl_verify_client}. The handshake verifies whatever certificate is shown; that one is
- * shown is demanded by a rule of the server which the request names, so no name in the handshake
- * gets round it.
- */
+/** Translator of {@code ssl_verify_client}. The handshake verifies any certificate that the client presents. A rule of the server that the request names then requires one, so a client cannot bypass the requirement with a different SNI name. */
 final class ClientCertificates {
 
     private static final List<String> MODES = List.of("on", "off", "optional", "optional_no_ca");
 
-    /** OpenSSL's errors that say only that no trusted authority was found. */
+    /** The OpenSSL errors that mean only that no trusted authority was found. */
     private static final String NO_AUTHORITY = "18,19,20,21";
 
     private static final int DEFAULT_DEPTH = 1;
 
     private ClientCertificates() {}
 
-    /**
-     * The words for the {@code bind} line of these servers.
-     *
-     * @param path makes the name of a file absolute
-     */
+    /** Returns the tokens to add to the {@code bind} line of these servers. @param path makes a file name absolute */
     static List<String> bindWords(
             List<VirtualServer> servers, Function<Word, String> path, Findings findings)
             throws Refusal {
@@ -47,7 +39,7 @@ final class ClientCertificates {
             } else if (authorities == null) {
                 throw findings.refuse(
                         mode,
-                        "it is not said who signs the certificates of clients",
+                        "no CA is configured for client certificates",
                         "write: ssl_client_certificate FILE;");
             }
             if (authorities != null) {
@@ -60,8 +52,10 @@ final class ClientCertificates {
             if (!agreed.isEmpty() && !agreed.equals(words)) {
                 throw findings.refuse(
                         authorities == null ? mode : authorities,
-                        "another server of this address trusts other clients",
-                        "give each its own address, or both the same ssl_client_certificate, ssl_crl and ssl_verify_depth; optional_no_ca goes for all or none");
+                        "another server at this address has different client verification settings",
+                        "give each its own address, or both the same ssl_client_certificate,"
+ + " ssl_crl and ssl_verify_depth; optional_no_ca must apply to all or"
+ + " none");
             }
             agreed = words;
         }
@@ -75,10 +69,7 @@ final class ClientCertificates {
                 : Quantities.number(given, given.text(), 0, Integer.MAX_VALUE, findings);
     }
 
-    /**
-     * Refuses clients without a certificate where a server wants one. As in nginx, not on a port
-     * without TLS.
-     */
+    /** Rejects clients without a certificate if the server requires one. As in nginx, this does not apply on a port without TLS. */
     static void demand(VirtualServer server, Guard guard, Answers answers) {
         if (server.level().isOn("ssl_verify_client", false)) {
             answers.page(guard.and("ssl_fc").andNot("ssl_c_used"), server.at(), 400);

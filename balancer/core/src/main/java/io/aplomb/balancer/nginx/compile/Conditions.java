@@ -6,7 +6,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The conditions of {@code if}: a variable, or one compared with a text or an expression. */
+/** Translator of {@code if} conditions: a variable alone, or compared with a string or a regular expression. */
 final class Conditions {
 
     private static final List<String> OPERATORS = List.of("=", "!=", "~", "~*", "!~", "!~*");
@@ -15,13 +15,10 @@ final class Conditions {
 
     private Conditions() {}
 
-    /**
-     * @param guard holds, right after the rules that were written, where the condition does
-     * @param text knows the groups of the expression
-     */
+    /** A translated condition. @param guard equivalent to the condition immediately after the rules that were written @param text includes the captures of the regular expression */
     record Test(Guard guard, Text text) {}
 
-    /** Values are copied before they are compared: one that is missing is then an empty text. */
+    /** Translates a condition. Values are copied before comparison, so that a missing one compares as an empty string. */
     static Test read(
             Directive block, Guard around, Text text, SectionDraft rules, Findings findings)
             throws Refusal {
@@ -30,7 +27,7 @@ final class Conditions {
         if (!first.text().startsWith("$")) {
             throw findings.refuse(
                     first,
-                    "'%s' is not a variable, and files are not looked for".formatted(first.text()),
+                    "'%s' is not a variable, and file tests are not supported".formatted(first.text()),
                     "test one variable, such as $host; for files keep a web server");
         }
         rules.add(around, first, "http-request", "set-var-fmt(txn.tested)", text.format(first));
@@ -43,7 +40,7 @@ final class Conditions {
         if (words.size() != 3 || !OPERATORS.contains(operator.text())) {
             throw findings.refuse(
                     operator,
-                    "this condition is not understood",
+                    "unsupported condition",
                     "write ($variable OPERATOR text) with one of " + String.join(" ", OPERATORS));
         }
         Word wanted = words.get(2);
@@ -70,7 +67,7 @@ final class Conditions {
         Word last = words.getLast();
         if (!first.text().startsWith("(") || !last.text().endsWith(")")) {
             throw findings.refuse(
-                    first, "a condition stands in brackets", "write: if ($variable = text) {");
+                    first, "a condition must be in parentheses", "write: if ($variable = text) {");
         }
         words.set(0, cut(first, first.text().substring(1)));
         last = words.getLast();

@@ -10,25 +10,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The addresses that a {@code proxy_pass} with variables can stand for, where {@code set} and
- * {@code map} give these fixed texts only.
- */
+/** Enumeration of the addresses to which a {@code proxy_pass} with variables can expand, if {@code set} and {@code map} assign them only constants. */
 final class Destinations {
 
-    /** Each becomes rules of its own; more are chosen by name among the upstreams. */
+    /** Limit on the addresses, each of which gets its own rules. Beyond it, upstreams are selected by name. */
     private static final int MAX_ADDRESSES = 64;
 
-    /** What follows the server may vary. */
+    /** An address with a constant server part. The rest may vary. */
     private static final Pattern SERVER_KNOWN =
             Pattern.compile("https?://[^/$]+(?:/.*|\\$\\{?(?:request_uri|uri)\\b.*)?");
 
-    /** An address, and when it is meant. */
+    /** An address and the condition under which it applies. */
     record One(String address, Guard guard) {}
 
     private Destinations() {}
 
-    /** None if they cannot be told before there is a request. */
+    /** Returns the addresses, or an empty list if they cannot be determined at load time. */
     static List<One> of(Word at, Level level, Guard guard, Text text) throws Refusal {
         List<One> known = new ArrayList<>();
         List<One> open = new ArrayList<>(List.of(new One(at.text(), guard)));
@@ -67,7 +64,7 @@ final class Destinations {
         return all;
     }
 
-    /** Without the empty text, which names no server; none if any has a variable in it. */
+    /** Returns a variable's possible values except the empty string, which names no server. Returns none if any contains a variable. */
     private static Set<String> values(String name, Level level, Text text) {
         Set<String> values = new LinkedHashSet<>();
         text.variables()

@@ -10,10 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The rules that answer errors as {@code error_page} says, and that lead to named locations. */
+/** Translator of {@code error_page} to rules that send error responses or jump to named locations. */
 final class ErrorAnswers {
 
-    /** The named location that a request is on its way to. Those come last among the rules. */
+    /** The named location to which the request is being passed. The rules of named locations come last. */
     static final String NAMED = "var(txn.named)";
 
     private static final int TOO_LARGE = 413;
@@ -32,10 +32,11 @@ final class ErrorAnswers {
         this.findings = findings;
     }
 
-    /** An error that rules find in a request. */
+    /** Writes the response for an error that rules detect in a request. */
     void write(Level level, Guard guard, Word at, int status) {
         Page page = ErrorPages.of(level, status);
-        // A body that is too large reaches no server, and rules lead back to no location.
+        // An oversized body must not reach a server, and rules cannot jump back to an earlier
+        // location.
         if (page instanceof Page.Named named && status != TOO_LARGE && !Location.isNamed(level)) {
             if (named.status() != 0) {
                 String sent = "" + named.status();
@@ -54,7 +55,7 @@ final class ErrorAnswers {
         }
     }
 
-    /** Sends a request to a named location. */
+    /** Passes a request to a named location. */
     void leave(Guard guard, Word name) {
         rules.add(guard, name, "http-request", "set-var-fmt(txn.named)", Text.literal(name.text()));
         Guard leaving = Guard.ALWAYS.and(NAMED, "-m", "found");
@@ -62,7 +63,7 @@ final class ErrorAnswers {
         rules.add(leaving, name, "http-request", "set-var(txn.location)", "int(0)");
     }
 
-    /** The errors of a location's servers: {@code proxy_intercept_errors}. */
+    /** Writes the rules for errors from a location's servers ({@code proxy_intercept_errors}). */
     void ofServers(Level level, Guard guard) throws Refusal {
         boolean intercepts = level.isOn("proxy_intercept_errors", false);
         for (Directive line : level.all("error_page")) {
@@ -73,7 +74,7 @@ final class ErrorAnswers {
                     if ((own || intercepts) && !Location.isNamed(level)) {
                         throw findings.refuse(
                                 named.name(),
-                                "a request that has gone to servers comes to no other location",
+                                "a request cannot move to another location after it was sent to servers",
                                 "write a 'backup' server, or only 'return' in " + named.name());
                     }
                 } else if (intercepts && !(page instanceof Page.Unknown)) {
@@ -87,20 +88,22 @@ final class ErrorAnswers {
                 if (own && isComputed(page)) {
                     tell(
                             line.name(),
-                            "for 502 and 504 of the proxy itself, a page has no variables: the program's own is sent");
+                            "a page for the proxy's own 502 and 504 cannot contain variables: the"
+ + " built-in page is sent");
                 }
             }
         }
     }
 
-    /** Tells of the lines in force that name nothing which could be sent. */
+    /** Reports the effective {@code error_page} lines whose target cannot be served. */
     void review(Level level) {
         for (Directive line : level.all("error_page")) {
             for (int status : ErrorPages.statuses(line)) {
                 if (ErrorPages.of(level, status) instanceof Page.Unknown(Word target)) {
                     tell(
                             target,
-                            "no named or exact location has a file or a 'return' for this: the error goes out as it is");
+                            "no named or exact location has a file or a 'return' for this: the"
+ + " error is sent unchanged");
                 }
             }
         }
@@ -113,18 +116,16 @@ final class ErrorAnswers {
     }
 
     private static boolean isComputed(Page page) {
-        return (page instanceof Page.Words words && Text.hasVariables(words.text().text()))
+        return (page instanceof Page.Words inline && Text.hasVariables(inline.text().text()))
                 || (page instanceof Page.Redirect to && Text.hasVariables(to.target().text()));
     }
 
-    /** The name of the whole response for an error on the way to servers. */
+    /** Returns the name of the generated error file for a gateway error. */
     static String ofGateway(Level level, int status) {
         Page page = ErrorPages.of(level, status);
         return switch (isComputed(page) ? new Page.Plain(status) : page) {
             case Page.File(int sent, String path) -> GeneratedFiles.page(sent, path);
-            case Page.Words(int sent, String type, Word words) ->
-                    GeneratedFiles.whole(
-                            Answers.message(sent, "Content-Type: " + type, words.text()));
+            case Page.Words(int sent, String type, Word body) -> GeneratedFiles.whole(Answers.message(sent, "Content-Type: " + type, body.text()));
             case Page.Redirect(int sent, Word target) ->
                     GeneratedFiles.whole(Answers.message(sent, "Location: " + target.text(), ""));
             case Page.Plain(int sent) -> GeneratedFiles.page(sent, "");
@@ -140,13 +141,12 @@ final class ErrorAnswers {
 
     private List<String> reply(Page page, int status, boolean afterwards) throws Refusal {
         return switch (page) {
-            // As in nginx, a page that is missing is no reason not to start.
+            // As in nginx, a missing page does not prevent startup.
             case Page.File(int sent, String path) ->
                     files.kind(path) == FileResolver.Kind.FILE
                             ? Answers.reply(sent, Answers.typeOf(path), "file", path)
                             : Answers.reply(status);
-            case Page.Words(int sent, String type, Word words) ->
-                    Answers.reply(sent, type, "lf-string", format(words, words.text(), afterwards));
+            case Page.Words(int sent, String type, Word body) -> Answers.reply(sent, type, "lf-string", format(body, body.text(), afterwards));
             case Page.Redirect(int sent, Word target) -> {
                 String address =
                         (target.text().startsWith("/") ? Answers.ORIGIN : "") + target.text();

@@ -5,7 +5,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@code error_page} makes of a status, as far as the configuration tells. */
+/** Load-time resolution of the {@code error_page} for a status. */
 final class ErrorPages {
 
     private static final int OK = 200;
@@ -13,28 +13,24 @@ final class ErrorPages {
 
     private ErrorPages() {}
 
-    /** What stands for an error. */
+    /** Response that replaces an error. */
     sealed interface Page {
-        /** A file of this machine. */
+        /** A local file. */
         record File(int status, String path) implements Page {}
 
         /** The text of a {@code return}. */
         record Words(int status, String type, Word text) implements Page {}
 
-        /** An address for the client. */
+        /** A redirect. */
         record Redirect(int status, Word target) implements Page {}
 
-        /** The program's own page. */
+        /** The built-in page. */
         record Plain(int status) implements Page {}
 
-        /**
-         * A named location whose answer is not known beforehand.
-         *
-         * @param status that its servers' answers get, 0 for their own
-         */
+        /** A named location whose response is not known at load time. @param status the status to set on its servers' responses, or 0 to keep theirs */
         record Named(int status, Word name) implements Page {}
 
-        /** One that cannot be had. */
+        /** A target that cannot be served. */
         record Unknown(Word target) implements Page {}
     }
 
@@ -53,7 +49,7 @@ final class ErrorPages {
         return new Page.Plain(status);
     }
 
-    /** The errors that a line is for. */
+    /** Returns the statuses to which a line applies. */
     static List<Integer> statuses(Directive line) {
         return line.arguments().stream()
                 .map(Word::text)
@@ -62,9 +58,7 @@ final class ErrorPages {
                 .toList();
     }
 
-    /**
-     * @param status to be sent, 0 for that of the target
-     */
+    /** Resolves a target. @param status the status to send, or 0 for the target's own */
     private static Page of(Level level, Word target, int status) {
         if (!target.text().matches("[/@$].*") || target.text().startsWith("$scheme")) {
             return new Page.Redirect(Answers.REDIRECTS.contains(status) ? status : FOUND, target);
@@ -91,7 +85,7 @@ final class ErrorPages {
                 : onlyFile(place, path).map(file -> new Page.File(status == 0 ? OK : status, file));
     }
 
-    /** Only an answer with a text takes the error's status. */
+    /** Resolves a {@code return}. Only one with a body takes the error's status. */
     private static Optional<Page> returned(Directive line, Level place, int status) {
         if (!line.text(0).matches("[2-5]\\d\\d") || line.at(0).is("444")) {
             return line.text(0).matches("\\d+")
@@ -109,11 +103,7 @@ final class ErrorPages {
                                 status == 0 ? own : status, Answers.typeIn(place), line.at(1)));
     }
 
-    /**
-     * The file that a location sends whatever is asked.
-     *
-     * @param path that it is asked for; empty for any
-     */
+    /** Returns the single file that a location serves for every request, if there is one. @param path the requested path; empty for any */
     static Optional<String> onlyFile(Level location, String path) {
         String only = path;
         for (Directive each : location.own()) {
@@ -133,7 +123,7 @@ final class ErrorPages {
         return place.own().stream().anyMatch(each -> each.is(name));
     }
 
-    /** The location of that name, or of exactly that path. */
+    /** Returns the named location, or the exact-match location for the path. */
     static Optional<Level> placeOf(Level level, String target) {
         String wanted = target.startsWith("@") ? target : "=" + target;
         for (Level at = level; at != null; at = at.outer()) {
@@ -146,7 +136,7 @@ final class ErrorPages {
         return Optional.empty();
     }
 
-    /** What {@code alias} or {@code root} of a location make of its path. */
+    /** Maps a path to a file through the location's {@code alias} or {@code root}. */
     static Optional<String> fileOf(Level location, String path) {
         return location.value("alias")
                 .map(Word::text)

@@ -6,7 +6,7 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.Optional;
 
-/** Locations that would have nginx look for files. One file can be an answer; a folder cannot. */
+/** Translator of locations that serve files. A single file is supported; a directory is not. */
 record FileAnswers(FileResolver files, Answers answers, ErrorAnswers errors, Findings findings) {
 
     void write(Location location, Guard guard) throws Refusal {
@@ -19,19 +19,19 @@ record FileAnswers(FileResolver files, Answers answers, ErrorAnswers errors, Fin
         if (path.isEmpty() || Access.admitsNobody(level)) {
             answers.error(level, guard, at, 404);
         } else if (single && files.kind(path) == FileResolver.Kind.ABSENT) {
-            findings.notice(at, "there is no file %s: the answer is 404".formatted(path));
+            findings.notice(at, "file %s does not exist: the response is 404".formatted(path));
             answers.error(level, guard, at, 404);
         } else if (single) {
             answers.file(guard, at, path);
         } else if (onlyRewrites(location)) {
-            findings.notice(at, "no files are served: what is not rewritten here gets 404");
+            findings.notice(at, "files are not served: requests that are not rewritten here get 404");
             answers.error(level, guard, at, 404);
         } else {
-            throw findings.refuse(at, "folders of files are not served", advice(location));
+            throw findings.refuse(at, "directories are not served", advice(location));
         }
     }
 
-    /** {@code try_files}, where it is known beforehand what it finds. */
+    /** Writes {@code try_files}, provided that its result is known at load time. */
     void attempt(Location location, Directive line, Guard guard) throws Refusal {
         Level level = location.level();
         Word last = line.arguments().getLast();
@@ -40,11 +40,11 @@ record FileAnswers(FileResolver files, Answers answers, ErrorAnswers errors, Fin
                 ? ErrorPages.placeOf(level, last.text()).isEmpty()
                 : !last.text().matches("=[45]\\d\\d")) {
             throw findings.refuse(
-                    last, "this is no named location to go on in, nor an error", advice(location));
+                    last, "this is neither a named location nor an error code", advice(location));
         }
         findings.notice(
                 line.name(),
-                "files are looked for when the configuration is read, not for each request");
+                "files are looked up when the configuration is loaded, not for each request");
         for (Word each : line.arguments().subList(0, line.arguments().size() - 1)) {
             String name =
                     each.is("$uri") && location.kind() == Location.Kind.EXACT
@@ -56,7 +56,7 @@ record FileAnswers(FileResolver files, Answers answers, ErrorAnswers errors, Fin
                     || level.one("alias").isPresent()) {
                 if (!named || mayHaveFiles(level)) {
                     throw findings.refuse(
-                            each, "folders of files are not served", advice(location));
+                            each, "directories are not served", advice(location));
                 }
             } else if (!path.isEmpty() && files.kind(path) == FileResolver.Kind.FILE) {
                 if (location.pass().isPresent()) {

@@ -6,16 +6,16 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.Collection;
 
-/** What is said about words of the configuration. */
+/** Reporter for diagnostics about the tokens of an nginx configuration. */
 record Findings(Diagnostics diagnostics) {
 
-    /** Reports a mistake; to be thrown, which ends the directive it is in. */
+    /** Reports an error and returns the exception that the caller throws to abandon the directive. */
     Refusal refuse(Word at, String message, String advice) {
         diagnostics.error(at.position(), at.width(), message, advice);
         return new Refusal();
     }
 
-    /** The same of a word that none of the known ones is. */
+    /** Like {@link #refuse}, for an unknown name. */
     Refusal unknown(Word at, String what, String name, Collection<String> known) {
         return refuse(at, "unknown %s '%s'".formatted(what, name), Suggestions.advice(name, known));
     }
@@ -28,13 +28,13 @@ record Findings(Diagnostics diagnostics) {
         diagnostics.warning(at.position(), at.width(), message, advice);
     }
 
-    /** What reads one directive. */
+    /** Translation of one directive. */
     @FunctionalInterface
     interface Reading {
         void run() throws Refusal;
     }
 
-    /** Reads one directive; what is wrong in it does not keep others from being read. */
+    /** Translates one directive and catches its error, so that the remaining directives are still processed. */
     void each(Reading reading) {
         try {
             reading.run();

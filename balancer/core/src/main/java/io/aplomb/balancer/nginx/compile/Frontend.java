@@ -11,16 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Servers that share an address, as one section. Its rules find the server by the host's name, then
- * the location by the path, then do what the location says.
- */
+/** Translator of the servers that share an address to one frontend section. Its rules select the server by host name, then the location by path, and then apply the location's directives. */
 final class Frontend {
 
     private static final String SERVER = "var(txn.server)";
     private static final String HOST = "var(txn.host)";
 
-    /** How often a request may be sent to another location; nginx allows 10, and sites use 1. */
+    /** Maximum number of internal redirects per request. nginx allows 10, but sites typically use one. */
     private static final int MAX_SEARCHES_AGAIN = 3;
 
     private final Word at;
@@ -44,9 +41,7 @@ final class Frontend {
     private final Access access;
     private final FileAnswers files;
 
-    /**
-     * @param fallback the one that gets requests for names nobody has
-     */
+    /** Creates a translator. @param fallback the default server, for requests that match no name */
     Frontend(String name, List<VirtualServer> servers, VirtualServer fallback, Site site) {
         this.at = fallback.at();
         this.servers = servers;
@@ -71,7 +66,7 @@ final class Frontend {
         this.files = new FileAnswers(site.files(), answers, errors, findings);
     }
 
-    /** What all frontends share. */
+    /** State shared by all frontends. */
     record Site(
             Backends backends,
             Map<String, Directive> maps,
@@ -115,12 +110,13 @@ final class Frontend {
         return section.build();
     }
 
-    /** What nginx lets reach no server, whatever is configured. */
+    /** Rejects the requests that nginx never passes to a server, whatever the configuration. */
     private void refuseOddRequests() {
         answers.page(Guard.ALWAYS.andNot(Variables.URI, "-m", "found"), at, 400);
         answers.page(Guard.ALWAYS.and(HOST, "-m", "sub", ".."), at, 400);
         answers.page(Guard.ALWAYS.and("req.fhdr(host)", "-m", "len", "0"), at, 400);
-        // HTTP/1.0 can name a host in the target alone, whose server would not be the one chosen.
+        // HTTP/1.0 can name a host in the target alone, which would differ from the selected
+        // server.
         answers.page(
                 Guard.ALWAYS
                         .andNot("req.fhdr(host)", "-m", "found")
@@ -130,7 +126,7 @@ final class Frontend {
         answers.page(Guard.ALWAYS.and("method", "TRACE"), at, 405);
     }
 
-    /** For the log and for maps, which all servers share. */
+    /** Sets the server name variable for logs and maps, which all servers share. */
     private void nameServers() {
         for (VirtualServer server : servers) {
             memory.add(
@@ -208,7 +204,7 @@ final class Frontend {
                         && locations.getFirst().kind().isPrefix()
                         && locations.getFirst().pattern().equals("/");
         if (!single) {
-            // Answers of the server block itself, and those that no location is for.
+            // Covers responses of the server block itself and requests that match no location.
             Guard placeless = guard.andNot(LocationChoice.PLACE, "-m", "found");
             headers.write(server.level(), placeless, text);
             log.silence(server.level(), placeless);
@@ -230,7 +226,7 @@ final class Frontend {
         Word name = location.at();
         if (Rewriting.leadsElsewhere(location)) {
             throw findings.refuse(
-                    name, "a named location leads to no other", "end its 'rewrite' with break");
+                    name, "a named location cannot redirect to another location", "end its 'rewrite' with break");
         }
         Guard sent = guard.and(ErrorAnswers.NAMED, "-m", "str", "--", name.text());
         rules.add(
@@ -245,9 +241,7 @@ final class Frontend {
         location(location, LocationChoice.inside(location), text);
     }
 
-    /**
-     * Rules know no loops: those of locations that may lead to another are written several times.
-     */
+    /** Unrolls the location search, because rules cannot loop: locations that may redirect internally are written several times. */
     private void searchAgain(VirtualServer server, List<Location> leading, Guard guard, Text text) {
         Guard moved = guard.and(Rewriting.MOVED, "-m", "found");
         for (int round = 0; round <= MAX_SEARCHES_AGAIN; round++) {
@@ -294,7 +288,7 @@ final class Frontend {
         content(location, guard, text);
     }
 
-    /** Limits count a request once, though it comes to a second location. */
+    /** Returns a guard that makes limits count a request only once, even if it reaches a second location. */
     private Guard uncounted(Location location, Guard guard) {
         rules.add(
                 guard.andNot("sc0_tracked"),

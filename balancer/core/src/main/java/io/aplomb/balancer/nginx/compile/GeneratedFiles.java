@@ -5,25 +5,22 @@ import io.aplomb.base.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** The files of the machine, and whole responses made of pages, for where such a file is wanted. */
+/** File resolver that adds generated error files, which are complete HTTP responses, to the real files. */
 record GeneratedFiles(FileResolver files) implements FileResolver {
 
     private static final String BEGIN = "generated:";
     private static final String WHOLE = BEGIN + "=";
     private static final int STATUS_DIGITS = 3;
 
-    /**
-     * The name of a response.
-     *
-     * @param page file with its body; empty for the program's own
-     */
+    /** Returns the virtual file name of an error response. @param page the file with its body; empty for the built-in page */
     static String page(int status, String page) {
         return BEGIN + status + page;
     }
 
-    /** The name of a response that is known whole. */
+    /** Returns the virtual file name of a literal response. */
     static String whole(String message) {
-        // Names of files are decoded as UTF-8 on their way here; a message is octets.
+        // Encode as hexadecimal: file names are decoded as UTF-8 before they get here, but a
+        // message is raw bytes.
         return WHOLE + HexFormat.of().formatHex(message.getBytes(StandardCharsets.ISO_8859_1));
     }
 
@@ -43,7 +40,7 @@ record GeneratedFiles(FileResolver files) implements FileResolver {
         }
         int end = BEGIN.length() + STATUS_DIGITS;
         int status = Integer.parseInt(path.substring(BEGIN.length(), end));
-        // As in nginx, a page that is missing is no reason not to start.
+        // As in nginx, a missing page does not prevent startup.
         if (end == path.length() || files.kind(path.substring(end)) == Kind.ABSENT) {
             return response(status, "text/html", Answers.page(status));
         }

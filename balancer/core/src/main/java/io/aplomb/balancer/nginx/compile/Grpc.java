@@ -5,7 +5,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code grpc_pass}: a {@code proxy_pass} to servers of HTTP/2, with directives of its own. */
+/** Translator of {@code grpc_pass}, which is treated as a {@code proxy_pass} to HTTP/2 servers with its own set of directives. */
 final class Grpc {
 
     private static final String PREFIX = "grpc_";
@@ -16,15 +16,12 @@ final class Grpc {
         return location.inside().stream().anyMatch(each -> each.is("grpc_pass"));
     }
 
-    /** Whether this is what {@link #asProxy} made. */
+    /** Returns whether the level was produced by {@link #asProxy}. */
     static boolean isSpoken(Level level) {
         return level.own().stream().anyMatch(each -> each.is("grpc_pass"));
     }
 
-    /**
-     * The blocks with each {@code grpc_} directive as its {@code proxy_} twin too, and no other of
-     * those.
-     */
+    /** Returns the levels with a {@code proxy_} equivalent for each {@code grpc_} directive, in place of the original {@code proxy_} directives. */
     static Level asProxy(Level level) {
         List<Directive> own = new ArrayList<>();
         for (Directive each : level.own()) {

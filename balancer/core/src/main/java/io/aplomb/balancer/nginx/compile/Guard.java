@@ -3,7 +3,7 @@ package io.aplomb.balancer.nginx.compile;
 import java.util.ArrayList;
 import java.util.List;
 
-/** When a rule is done: terms of a condition that must all hold. */
+/** Condition of a generated rule: terms that must all hold. */
 record Guard(List<String> terms) {
 
     static final Guard ALWAYS = new Guard(List.of());
@@ -12,17 +12,17 @@ record Guard(List<String> terms) {
         terms = List.copyOf(terms);
     }
 
-    /** This one and a sample that matches: {@code { WORDS }}. */
+    /** Returns this condition extended by an anonymous ACL. */
     Guard and(String... words) {
         return and("{", List.of(words));
     }
 
-    /** This one and a sample that does not match. */
+    /** Returns this condition extended by a negated anonymous ACL. */
     Guard andNot(String... words) {
         return and("!{", List.of(words));
     }
 
-    /** The words for a sample that a regular expression matches. */
+    /** Returns the ACL tokens that match a sample against a regular expression. */
     static String[] expression(String sample, String expression, boolean anyCase) {
         return anyCase
                 ? new String[] {sample, "-m", "reg", "-i", "--", expression}
@@ -37,7 +37,7 @@ record Guard(List<String> terms) {
         return new Guard(all);
     }
 
-    /** The end of a line. */
+    /** Returns the {@code if} clause for the end of a rule. */
     List<String> condition() {
         if (terms.isEmpty()) {
             return List.of();

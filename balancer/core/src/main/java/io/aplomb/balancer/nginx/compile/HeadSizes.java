@@ -4,16 +4,16 @@ import io.aplomb.balancer.nginx.syntax.Directive;
 import io.aplomb.base.config.Refusal;
 import java.util.List;
 
-/** How long the head of a message may be: one size for the program, the greatest that is asked. */
+/** Translator of header buffer sizes. The proxy has a single limit for message heads, so the largest configured size applies. */
 final class HeadSizes {
 
-    /** What heads may have unless more is asked. */
+    /** The default limit. */
     private static final long STANDARD_BYTES = 15 << 10;
 
-    /** Left for the headers that rules add. */
+    /** Space reserved for headers that rules add. */
     private static final long RESERVE_BYTES = 1 << 10;
 
-    /** The size is that of every buffer, and sites ask for far more than they need. */
+    /** Upper limit, because the size applies to every buffer and sites often configure far more than they need. */
     private static final long MAX_BYTES = 63 << 10;
 
     private HeadSizes() {}

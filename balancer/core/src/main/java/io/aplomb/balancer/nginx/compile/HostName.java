@@ -4,13 +4,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * A name of {@code server_name}, in nginx's order of precedence: exact ones, the longest that
- * begins with an asterisk, the longest that ends with one, the first regular expression in the
- * file.
- *
- * @param words how the host is compared: a match of HAProxy's
- */
+/** A name of {@code server_name}, ranked by nginx's precedence: exact names, the longest with a leading asterisk, the longest with a trailing asterisk, then the first regular expression in the file. @param words the HAProxy match flags and pattern for the host */
 record HostName(Rank rank, int length, List<String> words, Word at) {
 
     enum Rank {

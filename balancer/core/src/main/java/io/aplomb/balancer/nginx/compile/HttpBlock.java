@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code http}: its servers by address, its upstreams as backends. */
+/** Translator of the {@code http} block: its servers become frontends, grouped by address, and its upstreams become backends. */
 final class HttpBlock {
 
     private final Level level;
@@ -82,7 +82,7 @@ final class HttpBlock {
                             if (upstreams.containsKey(each.text(0))) {
                                 throw findings.refuse(
                                         each.at(0),
-                                        "there is an upstream '%s' already".formatted(each.at(0)),
+                                        "duplicate upstream '%s'".formatted(each.at(0)),
                                         "give it another name");
                             }
                             upstreams.put(each.text(0), Upstream.read(each, findings));
@@ -132,7 +132,7 @@ final class HttpBlock {
             if (each.is("location")
                     && (each.text(0).startsWith("@") || block.text(0).startsWith("@"))) {
                 throw findings.refuse(
-                        each.at(0), "named locations are not nested", "write it in the server");
+                        each.at(0), "named locations cannot be nested", "write it in the server");
             } else if (each.is("location")) {
                 nested.add(location(each, inside));
             }
@@ -140,12 +140,10 @@ final class HttpBlock {
         return Location.read(block, ++locations, inside, nested, findings);
     }
 
-    /** Addresses with the same servers. */
+    /** Addresses that have the same servers. */
     private record Shared(List<Listen> binds, List<VirtualServer> servers, VirtualServer fallback) {
 
-        /**
-         * The default server has the certificate for unknown names, and says what may be agreed on.
-         */
+        /** Returns the servers with the default one first, which supplies the certificate for unknown names and the TLS parameters. */
         List<VirtualServer> defaultFirst() {
             return servers.stream()
                     .sorted(Comparator.comparing(each -> each.number() != fallback.number()))

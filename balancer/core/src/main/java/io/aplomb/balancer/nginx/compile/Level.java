@@ -7,11 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The directives of a block and of those around it. A block inherits a directive only if it has
- * none of that name itself: one {@code proxy_set_header} in a location replaces all of the
- * server's.
- */
+/** Directives of a block and of its enclosing blocks. A block inherits a directive only if it has none of that name: one {@code proxy_set_header} in a location replaces all of the server's. */
 record Level(@Nullable Level outer, List<Directive> own) {
 
     Level {
@@ -22,19 +18,19 @@ record Level(@Nullable Level outer, List<Directive> own) {
         return new Level(this, block.inside());
     }
 
-    /** All directives of a name that are in force. */
+    /** Returns all effective directives with this name. */
     List<Directive> all(String name) {
         List<Directive> found = own.stream().filter(each -> each.is(name)).toList();
         return found.isEmpty() && outer != null ? outer.all(name) : found;
     }
 
-    /** The last of them. */
+    /** Returns the last effective directive with this name. */
     Optional<Directive> one(String name) {
         List<Directive> all = all(name);
         return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
     }
 
-    /** Its first argument. */
+    /** Returns the first argument of the last effective directive with this name. */
     Optional<Word> value(String name) {
         return one(name).map(directive -> directive.at(0));
     }

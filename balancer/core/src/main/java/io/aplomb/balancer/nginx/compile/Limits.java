@@ -11,43 +11,32 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * {@code limit_req} and {@code limit_conn}, as stick tables.
- *
- * <p>With a rate of R a second and a burst of B, nginx lets B + 1 requests pass at once and then
- * one each 1/R seconds. Here B + 1 may pass in any (B + 1)/R seconds, which is the same on average.
- * Only requests that passed count, so that a client who goes on too fast still gets its share.
- */
+/** Translator of {@code limit_req} and {@code limit_conn} to stick tables. <p>With a rate of R per second and a burst of B, nginx admits B + 1 requests at once and then one every 1/R seconds. Here B + 1 requests are admitted in any (B + 1)/R seconds, which is the same on average. Only admitted requests count, so a client that keeps exceeding the rate still gets its share. */
 final class Limits {
 
     private static final Pattern RATE = Pattern.compile("rate=(\\d{1,6})r/([sm])");
     private static final String ZONE = "zone=";
     private static final String BURST = "burst=";
 
-    /** What a request can be counted by at a time. */
+    /** Number of counters that a request can track at once. */
     private static final int COUNTERS = 3;
 
     private static final int MANY = 1_000_000;
 
-    /**
-     * For rates of a request a millisecond and more. Tables count in whole milliseconds, which
-     * costs one of them in each period: half the rate in the shortest, a twentieth in this.
-     */
+    /** Minimum period for rates of one request per millisecond or more. Tables count in whole milliseconds and lose one per period: half the rate in the shortest period, but only a twentieth in this one. */
     private static final long SHORTEST_PERIOD_MS = 20;
 
     private final Map<String, Directive> zones;
     private final Findings findings;
     private final Map<String, Section> tables = new LinkedHashMap<>();
 
-    /**
-     * @param zones {@code limit_req_zone} and {@code limit_conn_zone} lines by name of the zone
-     */
+    /** Creates a translator. @param zones the {@code limit_req_zone} and {@code limit_conn_zone} lines by zone name */
     Limits(Map<String, Directive> zones, Findings findings) {
         this.zones = zones;
         this.findings = findings;
     }
 
-    /** The name of the zone a line defines or uses. */
+    /** Returns the name of the zone that a line defines or uses. */
     static String zone(Directive line) {
         return line.arguments().stream()
                 .map(Word::text)
@@ -57,7 +46,7 @@ final class Limits {
                 .orElse(line.text(0));
     }
 
-    /** The tables that the rules written so far count in. */
+    /** Returns the table sections for the rules written so far. */
     List<Section> sections() {
         return List.copyOf(tables.values());
     }
@@ -128,7 +117,7 @@ final class Limits {
         tables.computeIfAbsent(name, _ -> section.build());
     }
 
-    /** Counts the request by the key of the zone; one without a key is not limited. */
+    /** Tracks the request by the zone's key. A request with an empty key is not limited. */
     private static Guard track(
             Directive zone, int counter, String table, Guard guard, Text text, SectionDraft rules)
             throws Refusal {
@@ -151,14 +140,14 @@ final class Limits {
         return 0;
     }
 
-    /** So many may pass in any such time. */
+    /** Number of requests admitted per period. */
     private record Window(long requests, long periodMs) {}
 
     private Window window(int requests, Directive zone) throws Refusal {
         Word last = zone.arguments().getLast();
         Matcher rate = RATE.matcher(last.text());
         if (!rate.matches() || Integer.parseInt(rate.group(1)) == 0) {
-            throw findings.refuse(last, "a rate is missing", "write such as rate=10r/s");
+            throw findings.refuse(last, "a rate is missing", "write for example rate=10r/s");
         }
         long unitMs = rate.group(2).equals("s") ? 1_000 : 60_000;
         long perUnit = Integer.parseInt(rate.group(1));

@@ -6,13 +6,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A {@code listen} line.
- *
- * @param address in HAProxy's form: {@code *:80}, {@code 127.0.0.1:80}, {@code [::]:80}, {@code
- *     unix@/path}
- * @param options further words of the {@code bind} line
- */
+/** A {@code listen} line. @param address in HAProxy's syntax: {@code *:80}, {@code 127.0.0.1:80}, {@code [::]:80}, {@code unix@/path} @param options additional tokens for the {@code bind} line */
 record Listen(
         Word at,
         String address,
@@ -43,7 +37,7 @@ record Listen(
         options = List.copyOf(options);
     }
 
-    /** What a server without {@code listen} has. */
+    /** Returns the default for a server without {@code listen}. */
     static Listen standard(Word at) {
         return new Listen(at, "*:80", false, false, false, List.of());
     }
@@ -52,7 +46,7 @@ record Listen(
         return options.contains("accept-proxy");
     }
 
-    /** An address has what any server asks for there. */
+    /** Merges two lines for the same address: an option applies if any server sets it. */
     Listen with(Listen other) {
         List<String> all = new ArrayList<>(options);
         other.options.stream().filter(option -> !all.contains(option)).forEach(all::add);
@@ -87,11 +81,11 @@ record Listen(
                 case "deferred" -> options.add("defer-accept");
                 case "backlog=" -> options.addAll(List.of("backlog", value));
                 case "fastopen=" -> options.add("tfo");
-                // One program, whose event loops share the port anyway.
+                // Not needed: the event loops of the single process already share the port.
                 case "reuseport", "bind", "ipv6only=" -> {}
                 case "so_keepalive=", "rcvbuf=", "sndbuf=", "setfib=", "accept_filter=" ->
                         findings.notice(
-                                word, "'%s' has no effect: the system decides".formatted(word));
+                                word, "'%s' has no effect: the system default applies".formatted(word));
                 case "udp", "quic" ->
                         throw findings.refuse(
                                 word,

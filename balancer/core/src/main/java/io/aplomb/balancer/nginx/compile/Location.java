@@ -8,30 +8,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A {@code location} block.
- *
- * @param number it has among all of the configuration, 1 and up
- * @param nested the locations inside of it
- */
+/** A {@code location} block. @param number a one-based number, unique in the configuration @param nested the locations nested in it */
 record Location(
         int number, Kind kind, String pattern, Word at, Level level, List<Location> nested) {
 
-    /** Longer ones first. */
+    /** Longer modifiers come first. */
     private static final List<String> MODIFIERS = List.of("^~", "~*", "~", "=");
 
-    /** The directive by which the level of a named location is known. */
+    /** Pseudo-directive that marks the level of a named location. */
     private static final String NAME = "@";
 
-    /** How the path is compared. */
+    /** Method of matching the path. */
     enum Kind {
         EXACT,
         PREFIX,
-        /** {@code ^~}: a prefix that keeps regular expressions from being tried. */
+        /** {@code ^~}: a prefix that suppresses regular expression matching. */
         PREFERRED,
         EXPRESSION,
         EXPRESSION_ANY_CASE,
-        /** Found by no path: {@code error_page} and {@code try_files} lead to it. */
+        /** Matches no path; reached through {@code error_page} or {@code try_files}. */
         NAMED;
 
         boolean isPrefix() {
@@ -47,7 +42,7 @@ record Location(
         nested = List.copyOf(nested);
     }
 
-    /** The modifier may stand before the pattern without a blank. */
+    /** Parses a location. The space between the modifier and the pattern is optional. */
     static Location read(
             Directive block, int number, Level given, List<Location> nested, Findings findings)
             throws Refusal {
@@ -74,17 +69,17 @@ record Location(
         return new Location(number, Kind.PREFIX, text, first, level, nested);
     }
 
-    /** Whether directives are those of a named location. */
+    /** Returns whether the level belongs to a named location. */
     static boolean isNamed(Level level) {
         return level.one(NAME).isPresent();
     }
 
-    /** Itself and all locations inside of it. */
+    /** Returns this location and all nested ones. */
     Stream<Location> withNested() {
         return Stream.concat(Stream.of(this), nested.stream().flatMap(Location::withNested));
     }
 
-    /** The same as an {@code if} inside of it has it. */
+    /** Returns this location with the directives of one of its {@code if} blocks applied. */
     Location within(Directive branch) {
         List<Directive> own = new ArrayList<>(branch.inside());
         level.own().stream()
@@ -110,7 +105,7 @@ record Location(
         };
     }
 
-    /** How a path that is in this location is recognised: a match of HAProxy's. */
+    /** Returns the HAProxy match flags and pattern for paths in this location. */
     List<String> match() {
         return switch (kind) {
             case EXACT, NAMED -> List.of("-m", "str", "--", pattern);
@@ -120,7 +115,7 @@ record Location(
         };
     }
 
-    /** Its {@code proxy_pass}. */
+    /** Returns the location's {@code proxy_pass}. */
     Optional<Directive> pass() {
         return level.own().stream().filter(each -> each.is("proxy_pass")).findFirst();
     }

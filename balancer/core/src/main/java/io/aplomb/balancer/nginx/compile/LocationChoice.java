@@ -5,14 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The rules that find the location of a path. Among the locations of one block: an exact one, else
- * one that the same search finds by an expression inside the longest prefix, else the first
- * expression, else the innermost prefix.
- */
+/** Generator of the rules that select the location for a path. Within one block, the order is: an exact match, a regular expression nested in the longest prefix, the first regular expression, and finally the innermost prefix. */
 final class LocationChoice {
 
-    /** The number of the location, once it is found. */
+    /** The number of the selected location. */
     static final String PLACE = "var(txn.location)";
 
     private final SectionDraft rules;
@@ -29,7 +25,7 @@ final class LocationChoice {
         return Guard.ALWAYS.and(PLACE, "-m", "int", "" + location.number());
     }
 
-    /** For requests that have no location yet, or no longer. */
+    /** Writes the search for requests that currently have no location. */
     void write(VirtualServer server, Guard guard, Text text) {
         Guard open = guard.andNot(PLACE, "-m", "found");
         List<Location> all = server.locations();
@@ -51,7 +47,7 @@ final class LocationChoice {
         answers.error(server.level(), open, server.at(), 404);
     }
 
-    /** Has the next search begin anew. */
+    /** Resets the search state for the next search. */
     void forget(VirtualServer server, Guard guard) {
         for (int i = 0; i <= depth(server.locations()); i++) {
             rules.add(guard, server.at(), "http-request", "unset-var(" + prefix(i) + ")");
@@ -127,10 +123,7 @@ final class LocationChoice {
                 "int(" + location.number() + ")");
     }
 
-    /**
-     * nginx sends {@code /shop} to {@code /shop/} where that is passed to servers and has no
-     * location of its own.
-     */
+    /** Returns whether nginx would redirect {@code /shop} to this location {@code /shop/}, which it does if the location is proxied and {@code /shop} has none of its own. */
     private static boolean needsSlash(Location location, List<Location> all) {
         String pattern = location.pattern();
         return location.kind().isPrefix()

@@ -12,29 +12,27 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code map} and {@code geo}: rules that give a variable its value, the first that fits. */
+/** Translator of {@code map} and {@code geo} to rules that assign the first matching value to a variable. */
 final class Maps {
 
     private static final Pattern NETWORK = Pattern.compile("[0-9a-fA-F.:]+(?:/([0-9]{1,3}))?");
     private static final int ADDRESS_BITS = 128;
 
-    /** What {@code geo} looks up for a text that is no address. */
+    /** The address that {@code geo} looks up for text that is not an address. */
     private static final String NO_ADDRESS = "255.255.255.255";
 
     private final SectionDraft rules;
     private final List<String> phase;
     private final Findings findings;
 
-    /**
-     * @param phase the words that the rules begin with
-     */
+    /** Creates a translator. @param phase the tokens that start each rule */
     Maps(SectionDraft rules, List<String> phase, Findings findings) {
         this.rules = rules;
         this.phase = phase;
         this.findings = findings;
     }
 
-    /** The blocks by the names of the variables they make. */
+    /** Returns the blocks by the name of the variable that they define. */
     static Map<String, Directive> of(Level level) {
         Map<String, Directive> all = new HashMap<>();
         for (Directive each : level.own()) {
@@ -45,15 +43,12 @@ final class Maps {
         return all;
     }
 
-    /** The lines that have a value; the others are parameters such as {@code hostnames}. */
+    /** Returns the lines that have a value. The others are parameters such as {@code hostnames}. */
     static List<Directive> entries(Directive block) {
         return block.inside().stream().filter(each -> !each.arguments().isEmpty()).toList();
     }
 
-    /**
-     * @param place where the variable is kept
-     * @param late variables of {@code set}, which have no value yet when these rules run
-     */
+    /** Writes the rules of one block. @param place the HAProxy variable that holds the result @param late the variables assigned by {@code set}, which have no value yet when these rules run */
     void write(Directive block, String place, Text text, Set<String> late) throws Refusal {
         Word source = block.at(0);
         demandEarly(source, text, late);
@@ -72,7 +67,7 @@ final class Maps {
         keys.sort(Comparator.comparing(Key::rank).thenComparingInt(key -> -key.length()));
         for (Key key : keys) {
             String format = text.with(key.captures()).format(key.value());
-            // nginx tries no expression on an empty text.
+            // nginx does not try regular expressions on an empty string.
             Guard due =
                     key.rank() == HostName.Rank.EXPRESSION
                             ? open.andNot(from, "-m", "len", "0")
@@ -91,13 +86,13 @@ final class Maps {
             if (late.contains(Text.name(used)) && text.variables().map(Text.name(used)).isEmpty()) {
                 throw findings.refuse(
                         word,
-                        "a map is looked at before any 'set'",
+                        "a map is evaluated before any 'set'",
                         "map what the variable is set from, or use 'if'");
             }
         }
     }
 
-    /** Keys are tried in the order of the names of servers. */
+    /** A map key. Keys have the same precedence as server names. */
     private record Key(
             HostName.Rank rank,
             int length,
@@ -141,7 +136,7 @@ final class Maps {
         return keys;
     }
 
-    /** The narrowest network counts. */
+    /** Returns the keys of a {@code geo} block, where the longest prefix wins. */
     private List<Key> networks(Directive block, String from) throws Refusal {
         List<Key> keys = new ArrayList<>();
         for (Directive entry : block.inside()) {
@@ -157,13 +152,13 @@ final class Maps {
                 throw findings.refuse(
                         entry.name(),
                         "only networks and 'default' are available here",
-                        "write such as: 10.0.0.0/8 1;");
+                        "write for example: 10.0.0.0/8 1;");
             }
         }
         return keys;
     }
 
-    /** A backslash keeps a word from being taken for one with a meaning. */
+    /** Removes the backslash that escapes a key that would otherwise be a parameter. */
     private static String unmasked(String key) {
         return key.startsWith("\\") ? key.substring(1) : key;
     }

@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * {@code mirror}. A copy is made of the request as its own server gets it; the rules of a backend
- * of its own undo that, then do what the mirror's location says.
- */
+/** Translator of {@code mirror}. The request is copied as its own server receives it. The rules of a dedicated backend undo those changes and then apply the mirror location's directives. */
 final class Mirroring {
 
-    /** nginx's default of {@code client_max_body_size}. */
+    /** nginx's default for {@code client_max_body_size}. */
     private static final String MAX_BODY = "1m";
 
     private static final Set<String> DECIDING = Set.of("if", "return", "rewrite", "set");
@@ -72,21 +69,21 @@ final class Mirroring {
                                 () ->
                                         findings.refuse(
                                                 uri,
-                                                "no location of this name passes requests on",
+                                                "no location of this name has a 'proxy_pass'",
                                                 "write: location = %s { internal; proxy_pass http://NAME$request_uri; }"
                                                         .formatted(uri.text())));
         for (Directive each : mirror.level().own()) {
             if (DECIDING.contains(each.name().text())) {
                 throw findings.refuse(
                         each.name(),
-                        "the location of a mirror only passes copies on",
+                        "the location of a mirror can only proxy the copies",
                         "to choose among requests, write it as haproxy.cfg: http-request mirror NAME if ...");
             }
         }
         return mirror;
     }
 
-    /** What is set for the real servers, a secret perhaps, is not for the mirror. */
+    /** Restores the original headers, so that values set for the real servers, which may be secret, do not reach the mirror. */
     private static void restoreHeaders(Location location, SectionDraft copy, Text text)
             throws Refusal {
         for (Directive header : location.level().all("proxy_set_header")) {

@@ -19,14 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Loads {@code nginx.conf}, or a piece of it as in {@code conf.d}: text to checked, immutable
- * model. The directives become sections of the proxy's own language, whose compiler knows the rest.
- * Stateless, for any thread.
- */
+/** Entry point for loading {@code nginx.conf}, or a fragment as in {@code conf.d}, into a validated, immutable model. It translates the directives to HAProxy sections and passes them to the HAProxy compiler. Stateless and thread-safe. */
 public final class NginxConfig {
 
-    /** A block opens with a name and a brace, which no line of haproxy.cfg does. */
+    /** Matches the start of an nginx block, a name and a brace, which never occurs in haproxy.cfg. */
     private static final Pattern BLOCK =
             Pattern.compile(
                     "^[ \\t]*(?:events|http|stream|server|upstream[ \\t]+[^\\s{]+)\\s*\\{",
@@ -34,10 +30,7 @@ public final class NginxConfig {
 
     private NginxConfig() {}
 
-    /**
-     * Whether files are in this language: by the name of the first, {@code *nginx.conf}, or by what
-     * is in it.
-     */
+    /** Returns whether the files are nginx configuration, judging by the first one's name ({@code *nginx.conf}) or contents. */
     public static boolean isLanguageOf(List<ConfigSource> sources) {
         return sources.stream()
                 .limit(1)
@@ -47,12 +40,7 @@ public final class NginxConfig {
                                         || BLOCK.matcher(source.text()).find());
     }
 
-    /**
-     * Reads, compiles and checks the files as one configuration. Never throws for a bad text: every
-     * error is in the result.
-     *
-     * @param files where the files that the configuration names are looked up
-     */
+    /** Parses, compiles and validates the files as one configuration. Invalid input never causes an exception; all errors are in the result. @param files the resolver for files that the configuration refers to */
     public static LoadResult load(
             List<ConfigSource> sources, NginxFiles files, LoadOptions options) {
         Diagnostics diagnostics = new Diagnostics();
@@ -73,7 +61,7 @@ public final class NginxConfig {
                 diagnostics);
     }
 
-    /** What stands outside of all blocks may be a piece that {@code http} would include. */
+    /** Translates the directives. Top-level ones are treated as a fragment included in {@code http}. */
     private static List<Section> sections(
             List<Directive> directives, String folder, NginxFiles files, Findings findings) {
         if (directives.isEmpty()) {

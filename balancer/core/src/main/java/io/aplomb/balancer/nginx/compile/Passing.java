@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code proxy_pass} and what goes with it: the path and headers that servers see. */
+/** Translator of {@code proxy_pass} and the related directives that determine the path and headers sent to servers. */
 final class Passing {
 
-    /** Scheme, then a unix socket or a host, then what follows. */
+    /** Matches the scheme, a unix socket or host, and the rest. */
     private static final Pattern ADDRESS =
             Pattern.compile("(https?)://(unix:[^:]+:?|\\[[^\\]]*](?::\\d+)?|[^/?$]*)(.*)");
 
@@ -24,10 +24,7 @@ final class Passing {
     private final AnswerRewrites rewrites;
     private final Findings findings;
 
-    /**
-     * @param rules for requests
-     * @param answers for responses
-     */
+    /** Creates a translator. @param rules receives the request rules @param answers receives the response rules */
     Passing(SectionDraft rules, SectionDraft answers, Backends backends, Findings findings) {
         this.rules = rules;
         this.answers = answers;
@@ -61,18 +58,18 @@ final class Passing {
         }
     }
 
-    /** Where a location passes its requests. */
+    /** Destination of a location's requests. */
     record Target(Upstream upstream, Treatment treatment, Matcher address, Text text) {}
 
-    /** Writes the rules that give a request the form which the servers at an address see. */
+    /** Writes the rules that prepare a request for the servers at an address. */
     Target prepare(Location location, Word at, String written, Guard guard, Text around)
             throws Refusal {
         Matcher address = ADDRESS.matcher(written);
         if (!address.matches()) {
             throw findings.refuse(
                     at,
-                    "'%s' is not an address to pass requests to".formatted(written),
-                    "write such as http://NAME or http://10.0.0.1:8080/path/");
+                    "'%s' is not a valid upstream address".formatted(written),
+                    "write for example http://NAME or http://10.0.0.1:8080/path/");
         }
         boolean tls = address.group(1).equals("https");
         String host = address.group(2);
@@ -93,7 +90,7 @@ final class Passing {
             String key = text.format(upstream.hashKey());
             rules.add(guard, at, "http-request", "set-var-fmt(txn.hash_key)", key);
         }
-        // Last, since $args is the query that the client sent.
+        // Do this last, because $args is the query that the client sent.
         path(location, at, address.group(3), guard, text);
         return new Target(
                 upstream, Treatment.ofLocation(location.level(), tls, findings), address, text);
@@ -103,7 +100,7 @@ final class Passing {
         return text.substring(0, text.length() - 1);
     }
 
-    /** The variable names an upstream; all of them are made ready. */
+    /** Handles a variable that names an upstream, by creating a backend for every upstream. */
     private void byVariable(Location location, Word at, Guard guard, Text around) throws Refusal {
         Matcher address = WHOLE_VARIABLE.matcher(at.text());
         if (!address.matches()
@@ -126,7 +123,7 @@ final class Passing {
         rewrites.write(location.level(), guard, text);
     }
 
-    /** Without a path the request's own goes on, else the location's part of it is replaced. */
+    /** Rewrites the path. If {@code proxy_pass} has one, it replaces the location's prefix; otherwise the path is unchanged. */
     private void path(Location location, Word at, String given, Guard guard, Text text)
             throws Refusal {
         if (given.isEmpty()) {
@@ -139,12 +136,13 @@ final class Passing {
         if (location.kind().isExpression() || location.kind() == Location.Kind.NAMED) {
             throw findings.refuse(
                     at,
-                    "a path cannot replace what an expression or a name stands for",
+                    "a path is not allowed here in a named location or one with a regular"
+ + " expression",
                     "leave '%s' out, or use rewrite ... break".formatted(given));
         }
         int length = location.pattern().length();
         String rest = "%[" + Variables.URI + ",bytes(" + length + "),path_enc]";
-        // A path that the location has changed itself goes on whole.
+        // A path that the location itself has rewritten is passed unchanged.
         Guard unchanged =
                 Rewriting.mayChangePath(location)
                         ? guard.andNot(Rewriting.OWN_PATH, "-m", "found")
@@ -152,7 +150,7 @@ final class Passing {
         rules.add(unchanged, at, "http-request", "set-path", Text.literal(given) + rest);
     }
 
-    /** How long servers may be silent, and what clients do not see of their answers. */
+    /** Writes the read timeout and the removal of hidden response headers. */
     private void ofServers(Level level, Word at, Guard guard) throws Refusal {
         if (level.value("proxy_read_timeout").isPresent()) {
             String ms = "int(" + level.timeMs("proxy_read_timeout", 0, findings) + ")";
@@ -178,7 +176,7 @@ final class Passing {
             rules.add(guard, at, "http-request", "del-header", "Upgrade");
         }
         for (Directive header : given) {
-            // Whether connections stay open is agreed between neighbours (RFC 9110 section 7.6.1).
+            // Connection is a hop-by-hop header (RFC 9110 section 7.6.1).
             if (!isNamed(header, "connection")) {
                 findings.each(() -> header(header, guard, text));
             }
@@ -194,7 +192,7 @@ final class Passing {
         }
         rules.add(guard, value, "http-request", "set-header", name, text.format(value));
         if (Text.hasVariables(value.text())) {
-            // nginx sends no header without a value.
+            // nginx omits a header whose value is empty.
             Guard empty = guard.and("req.fhdr(" + name + ")", "-m", "len", "0");
             rules.add(empty, value, "http-request", "del-header", name);
         }

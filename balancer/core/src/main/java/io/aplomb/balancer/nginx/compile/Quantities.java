@@ -5,10 +5,7 @@ import io.aplomb.base.config.Word;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Times, sizes and numbers as nginx writes them (its manual, "Configuration file measurement
- * units").
- */
+/** Parsers for nginx's times, sizes and numbers (nginx manual, "Configuration file measurement units"). */
 final class Quantities {
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|[smhdwMy]?) ?");
@@ -16,7 +13,7 @@ final class Quantities {
 
     private Quantities() {}
 
-    /** {@code 30}, {@code 500ms}, {@code 1m30s}; a bare number is seconds. */
+    /** Parses a time such as {@code 30}, {@code 500ms} or {@code 1m30s}. The default unit is seconds. */
     static long timeMs(Word word, Findings findings) throws Refusal {
         Matcher part = PART.matcher(word.text());
         long totalMs = 0;
@@ -29,7 +26,7 @@ final class Quantities {
             throw findings.refuse(
                     word,
                     "'%s' is not a time".formatted(word.text()),
-                    "write such as 30s or 1m30s");
+                    "write for example 30s or 1m30s");
         }
         return totalMs;
     }
@@ -47,12 +44,12 @@ final class Quantities {
         };
     }
 
-    /** {@code 512}, {@code 10k}, {@code 1m}, {@code 2g}. */
+    /** Parses a size such as {@code 512}, {@code 10k}, {@code 1m} or {@code 2g}. */
     static long bytes(Word word, Findings findings) throws Refusal {
         Matcher size = SIZE.matcher(word.text());
         if (!size.matches()) {
             throw findings.refuse(
-                    word, "'%s' is not a size".formatted(word.text()), "write such as 10k or 1m");
+                    word, "'%s' is not a size".formatted(word.text()), "write for example 10k or 1m");
         }
         long number = Long.parseLong(size.group(1));
         return switch (size.group(2)) {
@@ -70,7 +67,7 @@ final class Quantities {
                 return number;
             }
         } catch (NumberFormatException _) {
-            // Said below.
+            // Reported below.
         }
         throw findings.refuse(
                 at,

@@ -10,22 +10,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * The directives that nginx runs in their order before anything else of a block: {@code return},
- * {@code rewrite}, {@code set}, {@code if}, {@code break}.
- */
+/** Translator of the directives that nginx runs in order before the rest of a block: {@code return}, {@code rewrite}, {@code set}, {@code if} and {@code break}. */
 final class Rewriting {
 
-    /** Set when the path has changed so that its location is to be looked for again. */
+    /** Set if the path has changed and the location search must be repeated. */
     static final String MOVED = "var(txn.moved)";
 
-    /** How often that has been done. */
+    /** The number of repeated searches so far. */
     static final String ROUND = "var(txn.round)";
 
-    /** The number of the last {@code if} of the location that held; its directives count. */
+    /** The number of the location's last true {@code if}, whose directives apply. */
     static final String BRANCH = "var(txn.branch)";
 
-    /** Set when {@code break} ended a location's directives after the path was changed. */
+    /** Set if {@code break} ended a location's directives after the path changed. */
     static final String OWN_PATH = "var(txn.own_path)";
 
     private static final Set<String> OF_CONTENT = Set.of("add_header", "expires", "proxy_pass");
@@ -57,12 +54,12 @@ final class Rewriting {
         run(level.own(), new Site(level, guard, text, "txn.stop_location", true));
     }
 
-    /** Whether any rule written so far changes a path. */
+    /** Returns whether any rule written so far changes the path. */
     boolean hasChanges() {
         return changes;
     }
 
-    /** The text with the groups of a location's expression, in the path that it matched. */
+    /** Returns the variable scope extended by the captures of the location's regular expression. */
     static Text inside(Location location, Text around) {
         if (!location.kind().isExpression()) {
             return around;
@@ -75,7 +72,7 @@ final class Rewriting {
                         location.kind() == Location.Kind.EXPRESSION_ANY_CASE));
     }
 
-    /** Forgets what the location did that a request has left. */
+    /** Resets the per-location state after a request has left a location. */
     void beginAgain(Word at, Guard moved, int round) {
         rules.add(moved, at, "http-request", "set-var(txn.round)", "int(" + round + ")");
         for (String name : List.of("stop_location", "branch", "moved")) {
@@ -83,7 +80,7 @@ final class Rewriting {
         }
     }
 
-    /** Whether a location may change the path and have nginx look for a location once more. */
+    /** Returns whether the location may change the path and trigger another location search. */
     static boolean leadsElsewhere(Location location) {
         return has(location, each -> changesPath(each) && !each.text(2).equals("break"));
     }
@@ -104,7 +101,7 @@ final class Rewriting {
                 && !Set.of("redirect", "permanent").contains(directive.text(2));
     }
 
-    /** The {@code if} blocks of a location that say something else of the answer than it does. */
+    /** Returns the location's {@code if} blocks that change how the response is produced. */
     static List<Directive> branches(Location location) {
         return location.level().own().stream()
                 .filter(each -> each.is("if"))
@@ -115,14 +112,12 @@ final class Rewriting {
                 .toList();
     }
 
-    /** What {@link #BRANCH} is after that {@code if} held. */
+    /** Returns the value of {@link #BRANCH} for this {@code if}. */
     int numberOf(Directive branch) {
         return numbers.computeIfAbsent(branch, _ -> numbers.size() + 1);
     }
 
-    /**
-     * @param stop set when the rest of the block's directives are to be passed over
-     */
+    /** Context of a directive. @param stop the variable that is set to skip the block's remaining directives */
     private record Site(Level level, Guard guard, Text text, String stop, boolean inLocation) {
         Site within(Guard inner) {
             return new Site(level, inner, text, stop, inLocation);
@@ -162,7 +157,7 @@ final class Rewriting {
         }
     }
 
-    /** The condition is looked at once: what is inside may change what it tests. */
+    /** Writes an {@code if}. The condition is evaluated once, because the body may change what it tests. */
     private void branch(Directive block, Site site) throws Refusal {
         Word at = block.name();
         String number = "" + numberOf(block);
@@ -192,7 +187,7 @@ final class Rewriting {
     private void set(Directive directive, Site site) throws Refusal {
         Word name = directive.at(0);
         if (!name.text().matches("\\$\\w+")) {
-            throw findings.refuse(name, "a variable begins with $", "write: set $name value;");
+            throw findings.refuse(name, "a variable must start with $", "write: set $name value;");
         }
         String format = site.text().format(directive.at(1));
         String place = Variables.place(name.text().substring(1));
@@ -244,10 +239,7 @@ final class Rewriting {
         return site.text().with(Captures.of(Variables.URI, expression.text(), false, converters));
     }
 
-    /**
-     * Where the path came encoded, its groups are encoded again in a query or an address: else %26
-     * would begin a parameter of the client's choice.
-     */
+    /** Returns the condition that the path arrived percent-encoded. Captures must then be re-encoded in a query or URL, or %26 would let the client inject a parameter. */
     private Guard encoded(Guard guard, Word at) throws Refusal {
         return guard.and(variables.sample(at, "request_uri"), "-m", "reg", "^[^?]*[%+]");
     }
@@ -266,7 +258,7 @@ final class Rewriting {
         return replacement.text().split("\\?", 2)[0];
     }
 
-    /** What follows the first ?, and the request's own query unless that ends with a ?. */
+    /** Returns the format for the text after the first ?, followed by the request's own query unless the replacement ends with a ?. */
     private static String query(Word replacement, Text text) throws Refusal {
         String address = replacement.text();
         String given = address.substring(address.indexOf('?') + 1).replaceFirst("\\?$", "");

@@ -7,25 +7,20 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A section of a proxy being written in HAProxy's words, each with the place of the nginx directive
- * it comes from: what the compiler of sections finds wrong is shown there.
- */
+/** Builder for a generated HAProxy section. Each token carries the position of the nginx directive from which it derives, so that compiler errors point there. */
 final class SectionDraft {
 
     private final SectionKind kind;
     private final Word name;
     private final List<Statement> statements = new ArrayList<>();
 
-    /**
-     * @param at whose place the section has
-     */
+    /** Creates an empty section. @param at the token that gives the section its position */
     SectionDraft(SectionKind kind, Word at, String name) {
         this.kind = kind;
         this.name = word(at, name);
     }
 
-    /** One line, given word by word: nothing in them needs quotes. */
+    /** Adds a line from its tokens, which need no quoting. */
     SectionDraft add(Word at, List<String> words) {
         statements.add(
                 new Statement(
@@ -38,14 +33,14 @@ final class SectionDraft {
         return add(at, List.of(words));
     }
 
-    /** A line that is done only where the guard holds. */
+    /** Adds a rule that applies only if the guard holds. */
     SectionDraft add(Guard guard, Word at, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(guard.condition());
         return add(at, all);
     }
 
-    /** All lines of another one, after those there are. */
+    /** Appends all lines of another draft. */
     void append(SectionDraft other) {
         statements.addAll(other.statements);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code stream}: connections passed on as they are. */
+/** Translator of the {@code stream} block, which proxies TCP connections. */
 final class StreamBlock {
 
     private static final long PREREAD_TIMEOUT_MS = 30_000;
@@ -24,9 +24,7 @@ final class StreamBlock {
         this.findings = findings;
     }
 
-    /**
-     * @param taken names of the sections there are
-     */
+    /** Returns the generated sections. @param taken the names of existing sections */
     List<Section> sections(Set<String> taken) {
         Backends backends = new Backends(HttpBlock.upstreams(level, findings), taken, findings);
         List<Section> sections = new ArrayList<>();
@@ -54,7 +52,7 @@ final class StreamBlock {
         String name = "nginx-stream" + first.address().replaceAll("[^A-Za-z0-9_.:-]", "");
         SectionDraft section = new SectionDraft(SectionKind.FRONTEND, block.name(), name);
         section.add(at, "mode", "tcp");
-        // nginx has one time-out for both directions, that of the silence of the whole session.
+        // nginx has one idle timeout for the whole session, in both directions.
         long silenceMs = inside.timeMs("proxy_timeout", 600_000, findings);
         section.add(at, "timeout", "client", silenceMs + "ms");
         boolean proxied = false;
@@ -64,7 +62,7 @@ final class StreamBlock {
             bind.addAll(listen.options());
             if (listen.tls()) {
                 throw findings.refuse(
-                        listen.at(), "TLS ends at no 'stream' here", "pass it on, or use 'http'");
+                        listen.at(), "TLS termination is not supported in 'stream'", "pass TLS through, or use 'http'");
             }
             section.add(listen.at(), bind);
             proxied |= listen.hasProxyHeader();
@@ -74,7 +72,8 @@ final class StreamBlock {
             Arrival.believeProxyHeader(inside, Guard.ALWAYS, section, PHASE);
         }
         if (inside.isOn("proxy_protocol", false)) {
-            // Servers are told where it arrived, not what a header or the packet filter says.
+            // Send servers the socket's local address, not the one from a PROXY header or the
+            // packet filter.
             section.add(at, "tcp-request", "content", "set-dst", "so_addr");
             section.add(at, "tcp-request", "content", "set-dst-port", "so_port");
         }
@@ -90,8 +89,8 @@ final class StreamBlock {
         if (inside.isOn("ssl_preread", false)) {
             long waitMs = inside.timeMs("preread_timeout", PREREAD_TIMEOUT_MS, findings);
             section.add(at, "tcp-request", "inspect-delay", waitMs + "ms");
-            // The condition is undecided, and so holds up all further rules, until the hello is
-            // whole.
+            // The condition stays undecided until the hello is complete, which delays all later
+            // rules.
             section.add(
                     Guard.ALWAYS.and("req.ssl_hello_type", "1"),
                     at,
@@ -101,7 +100,7 @@ final class StreamBlock {
                     "int(1)");
         }
         Text text = new Text(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
-        // A session has no status of its own here.
+        // A stream session has no status here.
         new AccessLog(section, AccessLog.formats(level), findings)
                 .write(inside, text, Map.of("status", "-"));
         List<Destinations.One> all = Destinations.ofStream(at, inside, text, findings);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A word with variables in it, turned into HAProxy's format for messages. */
+/** Variable scope that translates nginx strings with variables to HAProxy log formats. */
 final class Text {
 
     /** {@code $name}, {@code ${name}}, {@code $1}. */
@@ -17,23 +17,20 @@ final class Text {
     private final Variables variables;
     private final Map<String, String> here;
 
-    /**
-     * @param here what some variables are at this place: formats by name, such as {@code
-     *     server_name} or {@code 1}
-     */
+    /** Creates a scope. @param here formats for the variables that are local to this scope, such as {@code server_name} or {@code 1} */
     Text(Variables variables, Map<String, String> here) {
         this.variables = variables;
         this.here = Map.copyOf(here);
     }
 
-    /** The same with more that is known at a place. */
+    /** Returns a scope with additional local variables. */
     Text with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(here);
         all.putAll(more);
         return new Text(variables, all);
     }
 
-    /** Finds the variables of a text; {@link #name} tells which each is. */
+    /** Returns a matcher for the variables in the text. Use {@link #name} to get each name. */
     static Matcher variablesIn(String text) {
         return VARIABLE.matcher(text);
     }
@@ -50,22 +47,22 @@ final class Text {
         return VARIABLE.matcher(text).find();
     }
 
-    /** The format of a word, for rules of the request. */
+    /** Translates a token for use in request rules. */
     String format(Word word) throws Refusal {
         return format(word, word.text(), false);
     }
 
-    /** The format of a text that stands in a word. */
+    /** Translates text for use in request rules, reporting errors at the token. */
     String format(Word word, String text) throws Refusal {
         return format(word, text, false);
     }
 
-    /** The format of a word, for rules of the response. */
+    /** Translates a token for use in response rules. */
     String formatAfterwards(Word word) throws Refusal {
         return format(word, word.text(), true);
     }
 
-    /** The format of a text that stands in a word, for rules of the response. */
+    /** Translates text for use in response rules, reporting errors at the token. */
     String formatAfterwards(Word word, String text) throws Refusal {
         return format(word, text, true);
     }
@@ -92,12 +89,12 @@ final class Text {
         return format.append(literal(text.substring(end))).toString();
     }
 
-    /** A text that stands for itself in a format. */
+    /** Escapes text so that a format renders it literally. */
     static String literal(String text) {
         return text.replace("%", "%%");
     }
 
-    /** A text as one argument of a fetch or converter. */
+    /** Quotes text as one argument of a fetch or converter. */
     static String quoted(String text) {
         return "'" + text.replace("'", "'\"'\"'") + "'";
     }

@@ -7,14 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * How a place of the configuration wants the servers of an upstream treated.
- *
- * @param lines of the backend
- * @param serverOptions at the end of its {@code server} lines
- * @param mostTries servers one request may go to, 0 for all
- * @param keepsConnections whether a server may keep a connection open
- */
+/** Backend settings with which a block uses an upstream. @param lines the lines of the backend section @param serverOptions the options appended to its {@code server} lines @param mostTries the maximum number of servers tried per request, 0 for all @param keepsConnections whether server connections may be kept alive */
 record Treatment(
         boolean http,
         List<List<String>> lines,
@@ -24,12 +17,12 @@ record Treatment(
 
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
 
-    /** What a location says of the time a server may be silent, in milliseconds. */
+    /** The location's {@code proxy_read_timeout} in milliseconds. */
     static final String PATIENCE = "var(txn.read_timeout)";
 
     private static final long STREAM_TIMEOUT_MS = 600_000;
 
-    /** {@code proxy_next_upstream} in HAProxy's words. */
+    /** HAProxy's {@code retry-on} conditions for each {@code proxy_next_upstream} condition. */
     private static final Map<String, List<String>> CONDITIONS =
             Map.ofEntries(
                     Map.entry("error", List.of("conn-failure", "empty-response")),
@@ -47,7 +40,7 @@ record Treatment(
         serverOptions = List.copyOf(serverOptions);
     }
 
-    /** What makes two of them the same. */
+    /** Returns a key that is equal for equivalent settings. */
     List<List<String>> key() {
         List<List<String>> key = new ArrayList<>(lines);
         key.add(serverOptions);
@@ -55,12 +48,12 @@ record Treatment(
         return key;
     }
 
-    /** For an upstream that keeps no connections, it does not matter what the location wants. */
+    /** Returns a copy without keep-alive, for an upstream that keeps no idle connections. */
     Treatment withoutConnections() {
         return new Treatment(http, lines, serverOptions, mostTries, false);
     }
 
-    /** The options of the servers of an upstream, whose name is the default of proxy_ssl_name. */
+    /** Returns the server options for an upstream, whose name is the default of proxy_ssl_name. */
     List<String> serverOptionsIn(Upstream upstream) {
         String host = upstream.name().replaceFirst(":[0-9]+$", "");
         return serverOptions.stream().map(word -> word.replace("$proxy_host", host)).toList();
@@ -70,7 +63,7 @@ record Treatment(
         return mostTries == 0 ? servers : Math.min(mostTries, servers);
     }
 
-    /** Of a {@code server} in {@code stream}. */
+    /** Returns the settings of a {@code server} in {@code stream}. */
     static Treatment ofStream(Level level, Findings findings) throws Refusal {
         List<List<String>> lines = new ArrayList<>();
         lines.add(List.of("mode", "tcp"));
@@ -86,11 +79,7 @@ record Treatment(
         return new Treatment(false, lines, options, next ? tries(level, findings) : 1, false);
     }
 
-    /**
-     * Of a location.
-     *
-     * @param tls whether {@code proxy_pass} says https
-     */
+    /** Returns the settings of a location. @param tls whether {@code proxy_pass} uses https */
     static Treatment ofLocation(Level level, boolean tls, Findings findings) throws Refusal {
         List<List<String>> lines = new ArrayList<>();
         lines.add(List.of("mode", "http"));
@@ -117,10 +106,7 @@ record Treatment(
         return new Treatment(true, lines, options, next ? tries(level, findings) : 1, keeps);
     }
 
-    /**
-     * {@code proxy_read_timeout}, which rules of the location set, so that it has no backend of its
-     * own.
-     */
+    /** Writes {@code proxy_read_timeout} as a variable that the location's rules set, so that it needs no separate backend. */
     private static void patience(List<List<String>> lines) {
         for (String which : List.of("server", "tunnel")) {
             timeout(lines, which, DEFAULT_TIMEOUT_MS);
@@ -139,7 +125,7 @@ record Treatment(
         }
     }
 
-    /** Where HAProxy says that no server could be reached, nginx speaks of a gateway. */
+    /** Maps HAProxy's errors for unreachable servers to nginx's gateway errors. */
     private static void errors(Level level, List<List<String>> lines) {
         lines.add(List.of("errorfile", "503", ErrorAnswers.ofGateway(level, 502)));
         for (int status : List.of(502, 504)) {
@@ -172,7 +158,7 @@ record Treatment(
         lines.add(List.of("timeout", which, timeMs + "ms"));
     }
 
-    /** When another server is tried; false for never. */
+    /** Writes the retry conditions. Returns false if retries are off. */
     private static boolean next(Level level, List<List<String>> lines, Findings findings)
             throws Refusal {
         List<String> words = new ArrayList<>(List.of("retry-on", "conn-failure"));
@@ -212,7 +198,7 @@ record Treatment(
         return true;
     }
 
-    /** Headers that nginx keeps from clients (its manual, {@code proxy_hide_header}). */
+    /** Removes the headers that nginx hides from clients (nginx manual, {@code proxy_hide_header}). */
     private static void hidden(Level level, List<List<String>> lines) {
         List<String> passed =
                 level.all("proxy_pass_header").stream()
@@ -257,7 +243,7 @@ record Treatment(
         if (!name.equals("$proxy_host") && Text.hasVariables(name)) {
             throw findings.refuse(
                     level.value("proxy_ssl_name").orElseThrow(),
-                    "the name is the same for all requests",
+                    "the name cannot contain variables",
                     "write the name itself");
         }
         if (level.isOn("proxy_ssl_verify", false)) {
@@ -267,7 +253,7 @@ record Treatment(
                                     () ->
                                             findings.refuse(
                                                     level.value("proxy_ssl_verify").orElseThrow(),
-                                                    "it is not said who signs the certificates",
+                                                    "no CA is configured for server certificates",
                                                     "write: proxy_ssl_trusted_certificate FILE;"));
             options.addAll(List.of("verify", "required", "ca-file", authority.text()));
             options.addAll(List.of("verifyhost", name));

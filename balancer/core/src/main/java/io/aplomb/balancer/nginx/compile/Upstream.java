@@ -9,14 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A group of servers: an {@code upstream} block, or one server that {@code proxy_pass} names.
- *
- * @param servers words of {@code server} lines, from the name on
- * @param balancing whole lines
- * @param hashKey what {@code hash} hashes
- * @param idleConnections kept for each server ({@code keepalive}), 0 for none
- */
+/** A group of servers: an {@code upstream} block, or a single server named by {@code proxy_pass}. @param servers the members @param balancing the complete HAProxy lines that select the algorithm @param hashKey the key of {@code hash} @param idleConnections idle connections kept per server ({@code keepalive}), 0 for none */
 record Upstream(
         Word at,
         String name,
@@ -28,16 +21,12 @@ record Upstream(
     private static final int DEFAULT_PORT = 80;
     private static final int MAX_WEIGHT = 256;
 
-    /** The sample whose value is hashed; a rule sets it from {@code hashKey}. */
+    /** The sample that is hashed. A rule sets it from {@code hashKey}. */
     private static final String HASH_KEY = "var(txn.hash_key)";
 
     private static final int MANY = 10_000_000;
 
-    /**
-     * One server of it.
-     *
-     * @param patience when it is to rest; of no account where it is the only one
-     */
+    /** One server. @param words the tokens of its {@code server} line, starting at the name @param patience the passive health check options, ignored if it is the only server */
     record Member(Word at, List<String> words, List<String> patience) {
         Member {
             words = List.copyOf(words);
@@ -50,7 +39,7 @@ record Upstream(
         balancing = List.copyOf(balancing);
     }
 
-    /** A single server, as {@code proxy_pass} names it. */
+    /** Returns an upstream for a single server named by {@code proxy_pass}. */
     static Upstream of(Word at, String address) {
         return new Upstream(
                 at,
@@ -93,7 +82,7 @@ record Upstream(
         return new Upstream(block.at(0), block.text(0), servers, balancing, hashKey, idle);
     }
 
-    /** As nginx does: its algorithms with a key or chance know no backup servers. */
+    /** Rejects backup servers with hash or random balancing, as nginx does. */
     private static void refuseBackups(Directive block, Findings findings) throws Refusal {
         List<String> names = block.inside().stream().map(each -> each.name().text()).toList();
         if (names.stream().noneMatch(List.of("ip_hash", "hash", "random")::contains)) {
@@ -103,7 +92,7 @@ record Upstream(
             for (Word word : each.arguments()) {
                 if (each.is("server") && word.is("backup")) {
                     throw findings.refuse(
-                            word, "this way of balancing has no backup servers", "remove 'backup'");
+                            word, "this balancing method does not support backup servers", "remove 'backup'");
                 }
             }
         }
@@ -118,8 +107,8 @@ record Upstream(
         if (!Text.hasVariables(key.text())) {
             throw findings.refuse(
                     key,
-                    "a hash of the same text sends all to one server",
-                    "use such as $request_uri");
+                    "a constant hash key sends all requests to one server",
+                    "use a variable such as $request_uri");
         }
         boolean consistent = directive.text(1).equals("consistent");
         return List.of(
@@ -183,7 +172,7 @@ record Upstream(
         return free;
     }
 
-    /** In HAProxy's form, with a port. */
+    /** Converts an address to HAProxy's syntax, adding the default port. */
     static String address(String text, int defaultPort) {
         if (text.startsWith("unix:")) {
             return "unix@" + text.substring(5);

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The files of {@code auth_basic_user_file}, as lists of users. */
+/** Translator of {@code auth_basic_user_file} files to userlist sections. */
 final class UserFiles {
 
     private static final String CLEAR = "{PLAIN}";
 
-    /** What can be checked: htpasswd's own MD5, and of crypt(3) MD5, SHA-2 and DES. */
+    /** The supported hashes: htpasswd's apr1, and crypt(3) MD5, SHA-2 and DES. */
     private static final Pattern HASH = Pattern.compile("\\$(?:apr1|[156])\\$.+|[./0-9A-Za-z]{13}");
 
     private final String folder;
@@ -25,9 +25,7 @@ final class UserFiles {
     private final Findings findings;
     private final Map<String, Section> lists = new LinkedHashMap<>();
 
-    /**
-     * @param folder that of the configuration, where relative paths begin
-     */
+    /** Creates a translator. @param folder the configuration directory, the base of relative paths */
     UserFiles(String folder, FileResolver files, Findings findings) {
         this.folder = folder;
         this.files = files;
@@ -38,7 +36,7 @@ final class UserFiles {
         return List.copyOf(lists.values());
     }
 
-    /** The name of the list with the users of a file. */
+    /** Returns the name of the userlist for a file. */
     String listOf(Word file) throws Refusal {
         String path = file.text().startsWith("/") ? file.text() : folder + file.text();
         Section list = lists.get(path);
@@ -60,7 +58,7 @@ final class UserFiles {
                             throw findings.refuse(
                                     at,
                                     path + ": " + reason,
-                                    "it is read when the configuration is");
+                                    "the file must be readable when the configuration is loaded");
                 };
         for (String line : text.lines().toList()) {
             String[] fields = line.split(":", -1);
@@ -78,8 +76,8 @@ final class UserFiles {
         if (!HASH.matcher(password).matches()) {
             throw findings.refuse(
                     at,
-                    "the password of '%s' is of a kind that cannot be checked".formatted(name),
-                    "set it anew with 'htpasswd -5' or 'openssl passwd -6'");
+                    "the password of '%s' uses an unsupported hash".formatted(name),
+                    "set it again with 'htpasswd -5' or 'openssl passwd -6'");
         }
         return List.of("user", name, "password", password);
     }

@@ -18,19 +18,16 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * nginx's variables as samples of a request. What a rule may change before it is used, such as a
- * header, is remembered by a rule in front of all others, and only if it is used at all.
- */
+/** Translator of nginx variables to HAProxy samples. A value that rules may change before it is used, such as a header, is saved by a rule that precedes all others. That rule is written only if the variable is used. */
 final class Variables {
 
-    /** Where the decoded path is kept, with dots and doubled slashes resolved. */
+    /** The decoded path, with dot segments and repeated slashes resolved. */
     static final String URI = "var(txn.uri)";
 
-    /** The client that a header of the PROXY protocol names. */
+    /** The client address from the PROXY protocol header. */
     static final String PROXIED = "var(txn.proxy_protocol_addr)";
 
-    /** Converters that write milliseconds as seconds with three decimals. */
+    /** Converters that format milliseconds as seconds with three decimals. */
     static final String SECONDS = "regsub(^,000),regsub('^0*([0-9]+)([0-9]{3})$','\\1.\\2')";
 
     private static final Pattern OF_TARGET =
@@ -48,7 +45,7 @@ final class Variables {
                     entry("msec", "date(0,ms)," + SECONDS),
                     entry("time_iso8601", "date," + ISO_8601),
                     entry("ssl_preread_server_name", "req.ssl_sni"),
-                    // There is neither early data nor a cache.
+                    // Neither early data nor a cache is supported.
                     entry("ssl_early_data", "str()"),
                     entry("upstream_cache_status", "str()"),
                     entry("binary_remote_addr", "src"),
@@ -71,7 +68,7 @@ final class Variables {
                     entry("ssl_client_s_dn", "ssl_c_s_dn(,0,rfc2253)"),
                     entry("ssl_client_i_dn", "ssl_c_i_dn(,0,rfc2253)"));
 
-    /** Those that a sample gives, and which a rule may change. */
+    /** Variables that a sample provides but that rules may change. */
     private static final Map<String, String> REMEMBERED =
             Map.of(
                     "request_uri", "pathq",
@@ -87,7 +84,7 @@ final class Variables {
             "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64,regsub('(.{1,64})','\\1%0A',g),"
                     + "regsub('\\+',%2B,g),regsub(/,%2F,g),regsub(=,%3D,g)]-----END%%20CERTIFICATE-----%%0A";
 
-    /** Those made of text and samples: a line for each case, the last that applies counts. */
+    /** Variables composed of text and samples. There is one rule per case, and the last matching one wins. */
     private static final Map<String, List<List<String>>> COMPOSED =
             Map.of(
                     "proxy_add_x_forwarded_for",
@@ -126,11 +123,7 @@ final class Variables {
     private final Map<String, Runnable> offered = new HashMap<>();
     private boolean underscores;
 
-    /**
-     * @param memory gets the rules that remember values
-     * @param phase the words that such rules begin with
-     * @param maps {@code map} and {@code geo} blocks by the names of the variables they make
-     */
+    /** Creates a translator. @param memory receives the rules that save values @param phase the tokens that start those rules @param maps the {@code map} and {@code geo} blocks by the name of the variable that they define */
     Variables(
             SectionDraft memory,
             List<String> phase,
@@ -142,22 +135,22 @@ final class Variables {
         this.findings = findings;
     }
 
-    /** Says that headers with underscores in their names have been let in, the others removed. */
+    /** Records that headers with underscores in their names may be present. */
     void readUnderscores() {
         underscores = true;
     }
 
-    /** A variable whose rules, which set {@code txn.NAME}, are written if it is used. */
+    /** Registers a variable whose rules, which set {@code txn.NAME}, are written on first use. */
     void offer(String name, Runnable rules) {
         offered.put(name, rules);
     }
 
-    /** The block that makes a variable, if one does. */
+    /** Returns the {@code map} or {@code geo} block that defines a variable, if any. */
     Optional<Directive> map(String name) {
         return Optional.ofNullable(maps.get(name));
     }
 
-    /** Tells of the maps in use that nginx would look at with a rewritten path or query. */
+    /** Reports the maps in use that nginx would evaluate with a rewritten path or query. */
     void noticeMapsOfTarget() {
         maps.forEach(
                 (name, map) -> {
@@ -170,7 +163,7 @@ final class Variables {
                 });
     }
 
-    /** A variable of the configuration ({@code set}). */
+    /** Defines a variable assigned by {@code set}. */
     void define(Word at, String name) throws Refusal {
         if (own.containsKey(name)) {
             return;
@@ -184,23 +177,19 @@ final class Variables {
                     "$%s cannot be set".formatted(name),
                     "choose another name; a query is changed by: rewrite ^(.*)$ $1?QUERY? break;");
         }
-        // Where no 'set' is passed, such a variable is still what the request says.
+        // Until a 'set' runs, such a variable still has its value from the request.
         if (name.matches("(?:http|cookie|arg)_.+") && !maps.containsKey(name)) {
             memory.add(at, "http-request", "set-var(" + place(name) + ")", sample(at, name));
         }
         own.put(name, "var(" + place(name) + ")");
     }
 
-    /** Where such a variable is kept. */
+    /** Returns the HAProxy variable that stores a user-defined variable. */
     static String place(String name) {
         return "txn.set_" + name;
     }
 
-    /**
-     * The sample of a variable.
-     *
-     * @param at the word it is used in
-     */
+    /** Returns the sample for a variable. @param at the token that uses it */
     String sample(Word at, String name) throws Refusal {
         String defined = own.get(name);
         if (defined != null && !maps.containsKey(name)) {
@@ -249,12 +238,12 @@ final class Variables {
         throw findings.unknown(at, "variable", "$" + name, known());
     }
 
-    /** A converter to the group of the first entry of a list that fits, in any case. */
+    /** Returns a converter that extracts the group from the first matching list entry, ignoring case. */
     private static String first(String separator, String entry) {
         return "regsub('^(?:(?:.*?%s)??%s)?.*','\\1',i)".formatted(separator, entry);
     }
 
-    /** The sample of a variable for rules of the response, when the request may be gone. */
+    /** Returns the sample for a variable in response rules, where the request may no longer be available. */
     String afterwards(Word at, String name) throws Refusal {
         for (String prefix : List.of("upstream_http_", "sent_http_")) {
             if (name.startsWith(prefix)) {
@@ -274,7 +263,7 @@ final class Variables {
         return all;
     }
 
-    /** Where {@code underscores_in_headers} lets them in, they stand for dashes. */
+    /** Returns the sample for a request header. With {@code underscores_in_headers}, underscores also match dashes. */
     private String header(Word at, String name, String field) {
         boolean known = remembered.contains(name);
         String sample = remember(at, name, "req.fhdr(" + field + ",1)");

@@ -4,12 +4,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A {@code server} block of {@code http}.
- *
- * @param number it has among all, 1 and up
- * @param name the first of its names, the value of {@code $server_name}
- */
+/** A {@code server} block in {@code http}. @param number a one-based number, unique in the configuration @param name its first name, which is the value of {@code $server_name} */
 record VirtualServer(
         int number,
         Word at,
@@ -25,7 +20,7 @@ record VirtualServer(
         locations = List.copyOf(locations);
     }
 
-    /** The groups of the expression among its names, if it has just one. */
+    /** Returns the captures of its regular expression name, if it has exactly one. */
     Map<String, String> captures() {
         List<HostName> expressions =
                 names.stream().filter(each -> each.rank() == HostName.Rank.EXPRESSION).toList();
@@ -34,7 +29,7 @@ record VirtualServer(
                 : Map.of();
     }
 
-    /** Whether it is for requests without a host. */
+    /** Returns whether it serves requests without a host. */
     boolean isNameless() {
         return names.isEmpty() || names.stream().anyMatch(each -> each.at().text().isEmpty());
     }
@@ -43,7 +38,7 @@ record VirtualServer(
         return locations.stream().filter(each -> each.kind() == Location.Kind.NAMED).toList();
     }
 
-    /** Its locations and those inside of them. */
+    /** Returns its locations, including nested ones. */
     List<Location> allLocations() {
         return locations.stream().flatMap(Location::withNested).toList();
     }

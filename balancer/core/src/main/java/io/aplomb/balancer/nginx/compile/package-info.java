@@ -1,4 +1,4 @@
-/** From the tree to what a proxy does. */
+/** Translator from the nginx syntax tree to HAProxy sections. */
 @NullMarked
 package io.aplomb.balancer.nginx.compile;
 

@@ -6,23 +6,23 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/migrating-from-nginx.md} from the table. */
+/** Generator of {@code docs/migrating-from-nginx.md} from the directive table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =
             """
             # Migrating from nginx
 
-            `aplomb proxy` runs the configuration of an nginx that balances load, as it stands:
+            `aplomb proxy` runs an nginx load balancer configuration unmodified:
 
             ```
             aplomb proxy -c -f /etc/nginx/nginx.conf     # check it; changes nothing
             aplomb proxy -f /etc/nginx/nginx.conf        # serve
             ```
 
-            A file of `conf.d` alone will do too. The language is known by the name (`*nginx.conf`) or
-            by what is in the file. All that [the load balancer](load-balancer.md) has is there: the
-            statistics, the timeline, a reload with `kill -HUP` that a mistake cannot break.
+            A single `conf.d` file works too. Aplomb recognizes the language by the file name
+            (`*nginx.conf`) or contents. The features of [the load balancer](load-balancer.md) remain
+            available: statistics, the timeline, and reloads with `kill -HUP` that survive errors.
 
             ```nginx
             upstream shop {
@@ -41,41 +41,43 @@ public final class CompatibilityPage {
             }
             ```
 
-            Tests put the same requests to nginx 1.22 and to Aplomb, with the same configurations:
-            status, headers, the chosen server and what it sees are the same. What differs:
+            Tests send the same requests to nginx 1.22 and to Aplomb with the same configurations, and
+            compare the status, headers, selected server and forwarded request. The differences are:
 
-            - folders of files are not served: such locations are refused, with their place. Debian's
-              welcome page is one: remove `sites-enabled/default`;
-            - requests are logged to syslog or standard output, not to files;
-            - certbot's certificates and lines work, but its renewals with `--nginx` or `--webroot` need
-              a web server. Renew with `--standalone --http-01-port 8402`, and pass
-              `/.well-known/acme-challenge/` to that port. Renewed files are taken over by themselves;
-            - a certificate is chosen by the names in it, else it is that of the default server;
-            - servers are asked with HTTP/1.1, where nginx 1.22 uses 1.0 unless told otherwise;
-            - a target with a `#`, or with another host than the `Host` header, is answered with 400;
-            - the groups (`$1`) of an `if` count inside of it only, those of a `rewrite` in its own line;
-            - a `map` of `$uri` or `$args` sees the request before any `rewrite`: build no refusal on it;
-            - a PROXY header is believed of all who can reach a unix socket;
-            - `/x` gets a redirect even where `location /x/` is `internal`;
-            - names of headers that a rule sets are in small letters;
-            - answers have no `Server` header, and pages of errors look otherwise;
-            - an `error_page` that is a file or a `return` gets the `add_header` lines of the place of
-              the error; where its file is missing, the status stays;
-            - a request that has gone to servers comes to no other `proxy_pass`: write `backup` servers;
-            - an upstream that locations treat differently (`proxy_next_upstream`, TLS, compression) is
-              a backend for each way, and each has its own turns and `max_conns`.
+            - Directories are not served, and locations that serve one are refused. This includes
+              Debian's welcome page: remove `sites-enabled/default`.
+            - Requests are logged to syslog or standard output, not to files.
+            - certbot's certificates and directives work, but renewals with `--nginx` or `--webroot`
+              need a web server. Renew with `--standalone --http-01-port 8402`, and proxy
+              `/.well-known/acme-challenge/` to that port. Renewed files are reloaded automatically.
+            - A certificate is selected by the names it contains, or else the default server's is used.
+            - Requests to servers use HTTP/1.1, whereas nginx 1.22 defaults to HTTP/1.0.
+            - A request target with a `#`, or with a host that differs from the `Host` header, gets 400.
+            - Captures (`$1`) of an `if` apply only inside it, and those of a `rewrite` only on its line.
+            - A `map` of `$uri` or `$args` sees the request before any `rewrite`. Do not base access
+              control on it.
+            - A PROXY header is trusted from any client that can connect to a unix socket.
+            - `/x` is redirected even if `location /x/` is `internal`.
+            - Header names that a rule sets are lower case.
+            - Responses have no `Server` header, and the default error pages look different.
+            - An `error_page` that is a file or a `return` gets the `add_header` lines of the block in
+              which the error occurred. If its file is missing, the status is unchanged.
+            - A request that was sent to servers cannot move to another `proxy_pass`. Use `backup`
+              servers instead.
+            - An upstream that locations use with different settings (`proxy_next_upstream`, TLS,
+              compression) becomes one backend per variant, each with its own rotation and `max_conns`.
 
             ## Directives
 
-            Generated from the table of directives (`directives.tsv` of `formats`, package `nginx`); a
-            test compares the two. A directive is **honoured**; or **accepted**: it has no effect, and a
-            notice says why; or **refused**, with its place and what to do instead. Whatever is in no
-            row is refused too, with the nearest directive.
+            Generated from the directive table (`directives.tsv` of `formats`, package `nginx`); a test
+            compares the two. A directive is **honoured**, **accepted** (it has no effect, and a notice
+            explains why) or **refused** (with its position and an alternative). An unlisted directive
+            is refused too, and the closest one is suggested.
             """;
 
     private CompatibilityPage() {}
 
-    /** The page, in Markdown, ended by a newline. */
+    /** Returns the page as Markdown, ending with a newline. */
     public static String render() {
         StringBuilder page = new StringBuilder(HEAD);
         for (Status status : List.of(Status.HONOURED, Status.ACCEPTED, Status.REFUSED)) {

@@ -11,13 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Holds directives against the table: reports those that are unknown, refused, without effect or in
- * the wrong place; keeps what the compiler has to handle.
- */
+/** Check of directives against the table. It reports unknown, refused, ineffective and misplaced directives, and keeps those that the compiler must handle. */
 public final class DirectiveCheck {
 
-    /** Switches whose misspelt value would be taken for off. */
+    /** On/off directives whose value must be validated, because a misspelling would be read as off. */
     private static final Set<String> SWITCHES =
             Set.of(
                     "grpc_ssl_server_name",
@@ -40,9 +37,9 @@ public final class DirectiveCheck {
         this.diagnostics = diagnostics;
     }
 
-    /** The same directives without those that have no effect. */
+    /** Returns the directives that have an effect, and reports all others. */
     public static List<Directive> check(List<Directive> all, Diagnostics diagnostics) {
-        // A file of conf.d has the directives of http outside of all blocks.
+        // A conf.d file has http directives at the top level.
         return new DirectiveCheck(diagnostics).check(all, EnumSet.of(Place.MAIN, Place.HTTP));
     }
 
@@ -80,7 +77,7 @@ public final class DirectiveCheck {
             String advice =
                     Suggestions.nearest(name, namesIn(places))
                             .map(near -> "did you mean '" + near + "'?")
-                            .orElse("docs/migrating-from-nginx.md lists what is known");
+                            .orElse("docs/migrating-from-nginx.md lists the known directives");
             error(directive.name(), "unknown directive '%s'".formatted(name), advice);
         } else {
             String where =
@@ -93,7 +90,7 @@ public final class DirectiveCheck {
             error(
                     directive.name(),
                     "'%s' is not allowed here".formatted(name),
-                    "it belongs into: " + where);
+                    "it belongs in: " + where);
         }
         return Optional.empty();
     }

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The directives that are known. */
+/** Table of the known nginx directives. */
 final class DirectiveTable {
 
     private static final String RESOURCE = "directives.tsv";
@@ -30,10 +30,10 @@ final class DirectiveTable {
         }
     }
 
-    /** A number of arguments is {@code 1}, {@code 1-2} or {@code 1+}. */
+    /** Parses a row. The argument count has the form {@code 1}, {@code 1-2} or {@code 1+}. */
     private static Rule row(String line) {
         List<String> cells = List.of(line.split("\t", -1));
-        Check.argument(cells.size() == COLUMNS, "5 columns wanted: " + line);
+        Check.argument(cells.size() == COLUMNS, "5 columns expected: " + line);
         String count = cells.get(2);
         int least = count.charAt(0) - '0';
         int most = count.endsWith("+") ? Integer.MAX_VALUE : count.charAt(count.length() - 1) - '0';

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The blocks of the language. */
+/** Kind of block in which a directive can appear. */
 enum Place {
     MAIN('m', "outside of all blocks"),
     EVENTS('e', "events"),
@@ -37,7 +37,7 @@ enum Place {
         return places;
     }
 
-    /** Where the directives inside of a block stand, or none when they are not directives. */
+    /** Returns the context of a block's contents, or an empty set if the contents are not directives. */
     static Set<Place> inside(String block, Set<Place> outside) {
         boolean stream = outside.contains(STREAM);
         return switch (block) {

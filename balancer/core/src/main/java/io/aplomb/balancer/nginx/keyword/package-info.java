@@ -1,4 +1,4 @@
-/** Every directive that is known, and what this program does with it. */
+/** Table of the known nginx directives and their support status. */
 @NullMarked
 package io.aplomb.balancer.nginx.keyword;
 

@@ -11,13 +11,13 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads texts to trees; what {@code include} names stands in its place. */
+/** Parser from nginx configuration text to a tree of directives, with {@code include} expanded inline. */
 public final class ConfigReader {
 
-    /** Deeper blocks are a mistake or an attack on the stack. */
+    /** Nesting limit, which protects the stack from erroneous or hostile input. */
     private static final int MAX_DEPTH = 32;
 
-    /** Files of one configuration; one that includes itself ends here. */
+    /** Maximum number of files in one configuration, which also stops recursive includes. */
     private static final int MAX_FILES = 1_000;
 
     private final NginxFiles files;
@@ -29,12 +29,7 @@ public final class ConfigReader {
         this.diagnostics = diagnostics;
     }
 
-    /**
-     * The directives of a text.
-     *
-     * @param file its path; relative includes start at its folder, as with {@code nginx -c}
-     * @param text one character for each octet
-     */
+    /** Parses the directives of a file. @param file its path; relative includes are resolved against its directory, as with {@code nginx -c} @param text one char per byte */
     public List<Directive> read(String file, String text) {
         return read(file, text, directoryOf(file), 0);
     }
@@ -49,7 +44,7 @@ public final class ConfigReader {
         return path.substring(0, path.lastIndexOf('/') + 1);
     }
 
-    /** The directives between two braces, or of a whole file. */
+    /** Parser for the directives between two braces, or in a whole file. */
     private final class Block {
 
         private final Iterator<Token> tokens;
@@ -60,9 +55,7 @@ public final class ConfigReader {
             this.directory = directory;
         }
 
-        /**
-         * @param opening the brace that opened it, null for a file
-         */
+        /** Parses up to the end of the block. @param opening the opening brace, or null for a file */
         List<Directive> read(Token.@Nullable Mark opening, int depth) {
             List<Directive> found = new ArrayList<>();
             List<Word> words = new ArrayList<>();
@@ -74,7 +67,7 @@ public final class ConfigReader {
                         if (opening != null) {
                             return found;
                         }
-                        error(mark.position(), "this brace closes nothing", "remove it");
+                        error(mark.position(), "this brace has no matching '{'", "remove it");
                     }
                     case Token.Mark mark -> {
                         add(List.copyOf(words), mark, depth, found);
@@ -112,14 +105,14 @@ public final class ConfigReader {
                 return;
             }
             if (depth >= MAX_DEPTH) {
-                error(end.position(), "too many blocks in each other", "close some");
+                error(end.position(), "blocks are nested too deeply", "close some");
                 tokens.forEachRemaining(_ -> {});
                 return;
             }
             found.add(new Directive(name, arguments, read(end, depth + 1)));
         }
 
-        /** To the end of a block that nobody named. */
+        /** Skips to the end of a block that has no name. */
         private void skip() {
             for (int open = 1; open > 0 && tokens.hasNext(); ) {
                 if (tokens.next() instanceof Token.Mark(char character, SourcePosition _)) {
@@ -153,7 +146,7 @@ public final class ConfigReader {
                 diagnostics.error(
                         last.position(),
                         last.width(),
-                        "'%s' has no end".formatted(words.getFirst().text()),
+                        "'%s' is not terminated".formatted(words.getFirst().text()),
                         "add a semicolon");
                 words.clear();
             }

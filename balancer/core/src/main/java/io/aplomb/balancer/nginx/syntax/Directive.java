@@ -4,11 +4,7 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One directive: a name, its arguments, and for some a block.
- *
- * @param block null for a directive that ends with a semicolon
- */
+/** One directive: a name, its arguments and an optional block. @param block null for a directive that ends with a semicolon */
 public record Directive(Word name, List<Word> arguments, @Nullable List<Directive> block) {
 
     public Directive {
@@ -16,22 +12,22 @@ public record Directive(Word name, List<Word> arguments, @Nullable List<Directiv
         block = block == null ? null : List.copyOf(block);
     }
 
-    /** Whether it has this name. */
+    /** Returns whether the directive has this name. */
     public boolean is(String other) {
         return name.is(other);
     }
 
-    /** The directives inside; none without a block. */
+    /** Returns the directives in the block, or an empty list if there is no block. */
     public List<Directive> inside() {
         return block == null ? List.of() : block;
     }
 
-    /** The text of an argument, counted from 0; empty past the end. */
+    /** Returns the text of an argument by zero-based index, or an empty string past the end. */
     public String text(int index) {
         return index < arguments.size() ? arguments.get(index).text() : "";
     }
 
-    /** The argument, or the name where there is none: a place for what is said about it. */
+    /** Returns an argument or, if it is missing, the name, so that diagnostics always have a position. */
     public Word at(int index) {
         return index < arguments.size() ? arguments.get(index) : name;
     }

@@ -3,7 +3,7 @@ package io.aplomb.balancer.nginx.syntax;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.Word;
 
-/** A piece of a text. */
+/** Lexical token of an nginx configuration. */
 sealed interface Token {
 
     SourcePosition position();

@@ -6,11 +6,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Cuts a text into words and marks, as nginx does (ngx_conf_read_token): blanks, semicolons and
- * opening braces end a word; a word in quotes ends with the same quote; a hash begins a comment
- * only where a word could begin; braces around the name of a variable belong to the word.
- */
+/** Tokenizer that follows nginx's ngx_conf_read_token. Whitespace, semicolons and opening braces end a token; a quoted token ends at the matching quote; a hash starts a comment only at the start of a token; and braces around a variable name are part of the token. */
 final class Tokenizer {
 
     private static final char END = '\0';
@@ -106,7 +102,7 @@ final class Tokenizer {
         }
     }
 
-    /** A backslash keeps its meaning for regular expressions, except in front of these. */
+    /** Handles a backslash. It is kept, for regular expressions, unless it starts one of the known escapes. */
     private void escaped(StringBuilder word) {
         char c = peek(1);
         switch (c) {

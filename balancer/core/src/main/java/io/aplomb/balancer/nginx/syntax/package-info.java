@@ -1,4 +1,4 @@
-/** Text to a tree of directives, includes read. */
+/** Parser from nginx configuration text to a tree of directives, including included files. */
 @NullMarked
 package io.aplomb.balancer.nginx.syntax;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Criteria of manual section 7.1: matching methods, flags, operators, files. */
+/** Tests ACL criteria: matching methods, flags, operators and files (manual section 7.1). */
 final class AclTest {
 
     private static final Map<String, List<String>> FILES =

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Conditions of manual section 7.2 over the predefined ACLs of 7.4. */
+/** Tests conditions (manual section 7.2) with the predefined ACLs (section 7.4). */
 final class ConditionTest {
 
     private static final AclParser CRITERIA = new AclParser(new SampleParser(SampleResources.NONE));

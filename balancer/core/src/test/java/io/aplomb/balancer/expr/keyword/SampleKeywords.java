@@ -10,37 +10,37 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Every name this module knows, for keyword tables and documentation. */
+/** Lists of the keywords that this module implements, for keyword tables and documentation. */
 public final class SampleKeywords {
 
     private SampleKeywords() {}
 
-    /** Fetches, aliases included. */
+    /** Returns the names of all fetches, including aliases. */
     public static NavigableSet<String> fetches() {
         return Fetches.names();
     }
 
-    /** Converters. */
+    /** Returns the names of all converters. */
     public static NavigableSet<String> converters() {
         return Converters.names();
     }
 
-    /** Converters of HAProxy's that are refused, with the reason. */
+    /** Returns the unsupported HAProxy converters, each with the reason. */
     public static Map<String, String> unavailableConverters() {
         return Converters.unavailable();
     }
 
-    /** ACL keywords that are a fetch with a match: {@code path_beg}. */
+    /** Returns the ACL keywords that combine a fetch and a match, such as {@code path_beg}. */
     public static NavigableSet<String> aclKeywords() {
         return AclKeywords.names();
     }
 
-    /** ACLs that need no declaration: {@code METH_GET}. */
+    /** Returns the names of the predefined ACLs, such as {@code METH_GET}. */
     public static NavigableSet<String> predefinedAcls() {
         return PredefinedAcls.names();
     }
 
-    /** Variables of log formats, without the percent sign. */
+    /** Returns the log format variables, without the percent sign. */
     public static NavigableSet<String> logVariables() {
         NavigableSet<String> names = new TreeSet<>();
         Arrays.stream(LogVariable.values()).map(LogVariable::word).forEach(names::add);

@@ -4,7 +4,7 @@ import io.aplomb.balancer.expr.facts.LogFacts;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of a stream as HAProxy printed them before the line under test. */
+/** Log data of a stream, parsed from the values that HAProxy printed before the line under test. */
 record GoldenFigures(
         String name,
         String[] columns,

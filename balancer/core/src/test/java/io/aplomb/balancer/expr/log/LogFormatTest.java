@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ready-made formats, flags and refusals: manual sections 8.2.1 to 8.2.6. */
+/** Tests the predefined formats, flags and errors (manual sections 8.2.1 to 8.2.6). */
 final class LogFormatTest {
 
     private static final String[] FIGURES = {
@@ -37,7 +37,7 @@ final class LogFormatTest {
         "LR"
     };
 
-    /** The line of HAProxy 2.6.12 for a request over TLS that it answered itself. */
+    /** Compares with the line that HAProxy 2.6.12 logged for a TLS request that it answered itself. */
     @Test
     void httpsLog_tlsRequest_isTheLineObserved() {
         FakeContext context = new FakeContext();
@@ -94,7 +94,7 @@ final class LogFormatTest {
                 "a % b; no such format variable ''. If you wanted to emit the '%' character verbatim, you need to use '%%'",
                 "%[src; missing closing ']' in log-format",
                 "%{+Q; missing closing '}' in log-format",
-                "%{+W}ci; unknown log-format flag '+W': Q, X, E and M are known",
+                "%{+W}ci; unknown log-format flag '+W': expected Q, X, E or M",
                 "%[srcc]; unknown fetch method 'srcc'",
             })
     void format_wrong_saysWhy(String text, String message) {

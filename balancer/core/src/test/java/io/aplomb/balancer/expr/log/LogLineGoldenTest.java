@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Log lines are those HAProxy wrote for the same stream, byte for byte. */
+/** Compares log lines byte for byte with those that HAProxy wrote for the same stream. */
 final class LogLineGoldenTest {
 
-    /** Columns before the format's own text: port, date, timers, octets, status, counts, ... */
+    /** Number of columns before the formatted text: port, date, timers, bytes, status, counts and so on. */
     private static final int FIGURES = 13;
 
     private static final List<String> HTTP_FORMATS =
@@ -55,7 +55,7 @@ final class LogLineGoldenTest {
                 .isEqualTo("|" + columns[FIGURES]);
     }
 
-    /** Manual 7.3.1, "Summary of timers": each has a name in either language. */
+    /** Each timer is available as a log variable and as a sample (manual 7.3.1, "Summary of timers"). */
     @Test
     void figuresAsSamples_areThoseOfTheLine() {
         List<String> golden = Golden.cases("log-lines.golden").getFirst();

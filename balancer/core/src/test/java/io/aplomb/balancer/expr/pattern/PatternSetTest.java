@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What look-ups see while patterns come and go: management manual 9.3. */
+/** Tests lookups while patterns are added and removed (management guide 9.3). */
 final class PatternSetTest {
 
     private static final Map<String, List<String>> FILES =

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each of these Java alone would refuse or read otherwise. */
+/** Tests PCRE expressions that Java would reject or interpret differently without translation. */
 class PcreSyntaxTest {
     @ParameterizedTest
     @CsvSource(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every form of the manual's directives that is honoured compiles without an error. */
+/** Tests that every documented form of an honoured directive compiles without errors. */
 class DirectiveFormsTest {
 
     private static final String DEFAULTS =
@@ -31,7 +31,7 @@ class DirectiveFormsTest {
                 stick-table type ip size 1k expire 1m store conn_cur,conn_rate(10s),http_req_rate(10s),gpc0,gpt0
             """;
 
-    /** A section's kind and a line for it. */
+    /** A section kind and a line to put in it. */
     record Form(String section, String line) {
         static Form of(String text) {
             String[] parts = text.split("\t", 2);

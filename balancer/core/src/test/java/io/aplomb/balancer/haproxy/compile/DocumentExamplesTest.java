@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every configuration that the documentation shows loads as it stands. */
+/** Tests that every configuration in the documentation loads unmodified. */
 class DocumentExamplesTest {
 
     private static final String OPENING = "```haproxy";
@@ -52,7 +52,7 @@ class DocumentExamplesTest {
         return found;
     }
 
-    /** Blocks of any other language, {@code haproxy-fragment} among them, are passed over. */
+    /** Skips code blocks in any other language, including {@code haproxy-fragment}. */
     private static void collect(String page, List<String> lines, List<ConfigSource> found) {
         for (int start = 0; start < lines.size(); start++) {
             if (!lines.get(start).equals(OPENING)) {
@@ -72,7 +72,7 @@ class DocumentExamplesTest {
         }
     }
 
-    /** A world where every named file is there, with a line that any list or map can hold. */
+    /** Resolver in which every file exists and contains a line that is valid in any list or map. */
     private record AnyFile() implements FileResolver {
 
         @Override

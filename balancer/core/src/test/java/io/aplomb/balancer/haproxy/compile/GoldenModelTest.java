@@ -17,11 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Small configurations, all that is said about them and the model they become. After a wanted
- * change run with the environment variable {@code APLOMB_GOLDEN_RECORD=true} and read the
- * difference.
- */
+/** Compares the diagnostics and models of small configurations with golden files. After an intended change, run with the environment variable {@code APLOMB_GOLDEN_RECORD=true} and review the diff. */
 class GoldenModelTest {
 
     private static final Path CORPUS =
@@ -70,7 +66,7 @@ class GoldenModelTest {
         assertThat(said.toString()).isEqualTo(Files.readString(expected));
     }
 
-    /** Without the variables, which differ from machine to machine. */
+    /** Dumps the model without the environment variables, which differ between machines. */
     private static String dump(ProxyConfig config) {
         return ModelDump.of(
                 new ProxyConfig(

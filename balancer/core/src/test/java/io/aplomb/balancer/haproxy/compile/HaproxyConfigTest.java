@@ -174,7 +174,7 @@ class HaproxyConfigTest {
         String text = "peers p\n peer lb1 :1024\n peer lb2 192.0.2.2\nlisten f\n bind :80\n";
 
         assertThat(load(text).config()).isNotNull();
-        assertThat(rendered(load(text))).contains("a peer without a port cannot be called");
+        assertThat(rendered(load(text))).contains("a peer without a port cannot be connected to");
         assertThat(load(text.replace(":1024", "192.0.2.1")).config()).isNull();
     }
 

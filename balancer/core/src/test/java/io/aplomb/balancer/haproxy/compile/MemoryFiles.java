@@ -3,7 +3,7 @@ package io.aplomb.balancer.haproxy.compile;
 import io.aplomb.base.Bytes;
 import java.util.Map;
 
-/** Files that exist only in the test. */
+/** In-memory file resolver for tests. */
 record MemoryFiles(Map<String, String> contents) implements FileResolver {
 
     @Override

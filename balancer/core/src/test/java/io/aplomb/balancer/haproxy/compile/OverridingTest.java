@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a later or more special setting leaves of an earlier one, where access depends on it. */
+/** Tests how later or more specific settings override earlier ones where access control depends on it. */
 class OverridingTest {
 
-    /** Semicolons end the lines. */
+    /** Loads a configuration whose lines are separated by semicolons. */
     private static LoadResult load(String lines) {
         return HaproxyConfig.load(
                 List.of(new ConfigSource("a.cfg", lines.replace(';', '\n') + "\n")),

@@ -18,10 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The configurations of the courses and the thesis, where they lie beside the repository. */
+/** Tests the configurations from the courses and the thesis, if they are present next to the repository. */
 class SeedConfigurationsTest {
 
-    /** Certificates and error files are there, as on the machines of their authors. */
+    /** Resolver in which all certificates and error files exist, as on the authors' machines. */
     private enum AllThere implements FileResolver {
         INSTANCE;
 

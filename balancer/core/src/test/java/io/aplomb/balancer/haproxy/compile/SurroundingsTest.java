@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a configuration takes from the process, and gives back to the system. */
+/** Tests how a configuration interacts with the process environment, the command line and the file system. */
 class SurroundingsTest {
     @Test
     void letters_beyondAscii_areTheSameWrittenOrInherited() {

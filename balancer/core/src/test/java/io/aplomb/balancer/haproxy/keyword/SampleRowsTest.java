@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The rows of sample expressions say what the module {@code sample} does, no more and no less. */
+/** Tests that the table's rows for sample expressions match exactly what the expression engine implements. */
 final class SampleRowsTest {
 
     private final KeywordTable table = KeywordTable.standard();
@@ -34,7 +34,7 @@ final class SampleRowsTest {
     }
 
     private void assertHonoured(Scope scope, Set<String> known) {
-        // An accepted one can be written, and never has a value.
+        // An accepted keyword can be parsed but never yields a value.
         assertThat(known)
                 .filteredOn(
                         name -> table.find(scope, name).orElseThrow().status() != Status.ACCEPTED)

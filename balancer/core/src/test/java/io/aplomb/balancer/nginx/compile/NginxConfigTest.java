@@ -34,7 +34,7 @@ class NginxConfigTest {
         return Objects.requireNonNull(result.config(), result.diagnostics()::toString);
     }
 
-    /** The mistakes as people see them, without the excerpt of the line. */
+    /** Returns the rendered errors without their source excerpts. */
     private static List<String> errors(String text) {
         return load(text, Map.of()).diagnostics().stream()
                 .filter(diagnostic -> diagnostic.severity() == Severity.ERROR)
@@ -70,16 +70,16 @@ class NginxConfigTest {
             textBlock =
                     """
                     server { lisen 80; }                         ! 1:10: error: unknown directive 'lisen' / did you mean 'listen'?
-                    server { location / { root /srv; } }         ! 1:19: error: folders of files are not served / keep a web server for them and write: proxy_pass http://THERE;
-                    server { location / { try_files $uri =404; } } ! 1:33: error: folders of files are not served / keep a web server for them and write: proxy_pass http://THERE;
-                    server { location @a { rewrite ^ /b last; } } ! 1:19: error: a named location leads to no other / end its 'rewrite' with break
-                    server { error_page 502 @a; location @a { proxy_pass http://a; } location / { proxy_pass http://b; } } ! 1:25: error: a request that has gone to servers comes to no other location / write a 'backup' server, or only 'return' in @a
-                    server { listen 80 }                         ! 1:17: error: 'listen' has no end / add a semicolon
-                    server { upstream a { } }                    ! 1:10: error: 'upstream' is not allowed here / it belongs into: http, stream
+                    server { location / { root /srv; } }         ! 1:19: error: directories are not served / keep a web server for them and write: proxy_pass http://THERE;
+                    server { location / { try_files $uri =404; } } ! 1:33: error: directories are not served / keep a web server for them and write: proxy_pass http://THERE;
+                    server { location @a { rewrite ^ /b last; } } ! 1:19: error: a named location cannot redirect to another location / end its 'rewrite' with break
+                    server { error_page 502 @a; location @a { proxy_pass http://a; } location / { proxy_pass http://b; } } ! 1:25: error: a request cannot move to another location after it was sent to servers / write a 'backup' server, or only 'return' in @a
+                    server { listen 80 }                         ! 1:17: error: 'listen' is not terminated / add a semicolon
+                    server { upstream a { } }                    ! 1:10: error: 'upstream' is not allowed here / it belongs in: http, stream
                     upstream a { server b wait=3; }              ! 1:23: error: unknown parameter of a server 'wait' / there are weight, max_conns, max_fails, fail_timeout, backup, down
-                    server { keepalive_timeout soon; }           ! 1:28: error: 'soon' is not a time / write such as 30s or 1m30s
+                    server { keepalive_timeout soon; }           ! 1:28: error: 'soon' is not a time / write for example 30s or 1m30s
                     server { location / { return 200 $hots; } }  ! 1:34: error: unknown variable '$hots' / did you mean '$host'?
-                    server { location / { proxy_pass app; } }    ! 1:34: error: 'app' is not an address to pass requests to / write such as http://NAME or http://10.0.0.1:8080/path/
+                    server { location / { proxy_pass app; } }    ! 1:34: error: 'app' is not a valid upstream address / write for example http://NAME or http://10.0.0.1:8080/path/
                     server { proxy_ssl_verify yes; }             ! 1:27: error: 'proxy_ssl_verify' is a switch / write on or off
                     server { set $args a; }                      ! 1:14: error: $args cannot be set / choose another name; a query is changed by: rewrite ^(.*)$ $1?QUERY? break;
                     server { return 200 "a; }                    ! 1:21: error: this quote is not closed / add "
@@ -179,7 +179,7 @@ class NginxConfigTest {
                         load(text, Map.of("/etc/nginx/users", "ann:$2y$05$abc"))
                                 .diagnostics()
                                 .toString())
-                .contains("the password of 'ann' is of a kind that cannot be checked");
+                .contains("the password of 'ann' uses an unsupported hash");
     }
 
     @Test
@@ -206,7 +206,7 @@ class NginxConfigTest {
                                 "ssl_certificate c; ssl_verify_client on;"
                                         + server.formatted("a")
                                         + server.formatted("b")))
-                .anyMatch(error -> error.contains("trusts other clients"));
+                .anyMatch(error -> error.contains("has different client verification settings"));
     }
 
     @Test

@@ -16,12 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A line of a state file (management guide 9.3 "show servers state").
- *
- * @param hostName of a host or of a service, "-" for none
- * @param renamed whether {@code set server fqdn} gave it that name
- */
+/** One line of a server state file (management guide 9.3, "show servers state"). @param hostName the host or service name, or "-" for none @param renamed whether the name was set by {@code set server fqdn} */
 record SavedServer(
         String backend,
         String name,
@@ -35,7 +30,7 @@ record SavedServer(
     private static final int MAX_WEIGHT = 256;
     private static final int MAX_PORT = 65_535;
 
-    /** By {@code srv_op_state}. */
+    /** Indexed by {@code srv_op_state}. */
     private static final List<ServerState> STATES =
             List.of(
                     ServerState.STOPPED,
@@ -43,7 +38,7 @@ record SavedServer(
                     ServerState.RUNNING,
                     ServerState.STOPPING);
 
-    /** In their order; those behind {@code SRVRECORD} came after HAProxy 1.9 and may be missing. */
+    /** The columns in file order. Those after {@code SRVRECORD} are newer than HAProxy 1.9 and may be missing. */
     private enum Column {
         BE_ID,
         BE_NAME,
@@ -72,11 +67,7 @@ record SavedServer(
         AGENT_PORT
     }
 
-    /**
-     * Reads a line.
-     *
-     * @throws IllegalArgumentException with what is wrong in it
-     */
+    /** Parses a line. @throws IllegalArgumentException if the line is malformed */
     static SavedServer parse(String line) {
         Iterator<String> words = List.of(line.strip().split("\\s+", -1)).iterator();
         Map<Column, String> values = new EnumMap<>(Column.class);
@@ -126,7 +117,7 @@ record SavedServer(
             return Check.present(values.get(column), "column");
         }
 
-        /** 0 for none, and for a negative offset, which is written in ten digits. */
+        /** Parses a port. Returns 0 if there is none, or for a negative offset, which is written with ten digits. */
         int port(Column column) {
             return text(column).matches("-|[0-9]{10}") ? 0 : number(column, MAX_PORT);
         }

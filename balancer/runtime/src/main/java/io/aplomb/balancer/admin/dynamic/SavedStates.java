@@ -25,25 +25,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What servers begin with where {@code load-server-state-from-file} asks for it. A file or a line
- * that cannot be used is a warning, as in HAProxy: the first start has none. For one thread.
- */
+/** Initial server states for {@code load-server-state-from-file}. As in HAProxy, an unusable file or line causes only a warning, since no file exists at the first start. Not thread-safe. */
 public final class SavedStates {
     private static final Logger LOG = LoggerFactory.getLogger(SavedStates.class);
 
     private final IdentityHashMap<Server, SavedServer> byLine = new IdentityHashMap<>();
 
-    /** Lines that a reload gives other addresses or ports: what they say stands. */
+    /** Servers whose addresses or ports changed in a reload; their configured values override the saved ones. */
     private final Set<Server> edited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private SavedStates() {}
 
-    /**
-     * Reads the files of a configuration.
-     *
-     * @param running the backends of before a reload, which know better than any file
-     */
+    /** Reads the state files of a configuration. @param running the backends before a reload, whose state takes precedence over any file */
     public static SavedStates read(
             ProxyConfig config, Collection<BackendRuntime> running, long nowMs) {
         SavedStates states = new SavedStates();
@@ -120,7 +113,7 @@ public final class SavedStates {
         return all;
     }
 
-    /** {@code init-addr last}: null when none is known, or the line has another name by now. */
+    /** Returns the address for {@code init-addr last}, or null if none was saved or the configured host name has changed. */
     public @Nullable EndpointSpec lastAddress(Server server) {
         SavedServer saved = byLine.get(server);
         if (saved == null
@@ -134,7 +127,7 @@ public final class SavedStates {
                 : null;
     }
 
-    /** Before the first check and the first request. */
+    /** Restores the saved states. Must be called before the first check and the first request. */
     public void applyTo(RunningProxies proxies, long nowMs) {
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {

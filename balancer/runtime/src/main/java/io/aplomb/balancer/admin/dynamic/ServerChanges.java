@@ -21,14 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds and deletes the servers of one running configuration (management guide 9.3 "add server",
- * "del server"), with HAProxy's refusals. Any thread but an event loop's; changes take turns on the
- * monitor of the {@link RunningProxies}.
- */
+/** Adds and deletes servers of a running configuration (management guide 9.3, "add server" and "del server"), with HAProxy's error messages. Thread-safe: changes synchronize on the {@link RunningProxies}. Must not be called on an event loop. */
 public final class ServerChanges {
 
-    /** RFC 1035 section 2.3.4; an underscore in front would make it a service. */
+    /** Host name syntax of RFC 1035 section 2.3.4. A leading underscore would denote a service. */
     private static final Pattern HOST_NAME =
             Pattern.compile("(?=[^_].{0,253}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");
 
@@ -37,21 +33,19 @@ public final class ServerChanges {
     private final LoadedTlsContexts tls;
     private final Surroundings around;
 
-    /** What a change needs of the rest of the program. */
+    /** Operations that server changes need from the rest of the proxy. */
     public interface Surroundings {
-        /**
-         * Where a server with a host name begins, null when it has to wait for an address; blocks.
-         */
+        /** Resolves the initial address of a server with a host name, blocking meanwhile. Returns null if the server must wait for an address. */
         @Nullable EndpointSpec firstAddress(Server server) throws RefusedChangeException;
 
-        /** The host names of servers are others now. */
+        /** Updates name resolution after the set of server host names has changed. */
         void watchNames();
 
         /** Closes the idle connections to a server. */
         void closeIdle(ServerRuntime server);
     }
 
-    /** A server with which nothing can fail any more; without a place it waits for an address. */
+    /** A validated server whose installation cannot fail. If the address is null, the server waits for resolution. */
     record Prepared(Server line, @Nullable EndpointSpec place) {}
 
     public ServerChanges(
@@ -65,16 +59,12 @@ public final class ServerChanges {
         this.around = around;
     }
 
-    /** What it changes. */
+    /** Returns the proxies that this instance changes. */
     public RunningProxies proxies() {
         return proxies;
     }
 
-    /**
-     * Adds a server, in maintenance and with its checks disabled.
-     *
-     * @param words name, address, parameters
-     */
+    /** Adds a server in maintenance mode, with its checks disabled. @param words the name, address and parameters */
     public void add(String backendName, List<String> words) throws RefusedChangeException {
         synchronized (proxies) {
             BackendRuntime backend = backend(backendName);
@@ -92,7 +82,7 @@ public final class ServerChanges {
         }
     }
 
-    /** Deletes a server that is in maintenance and serves nobody. */
+    /** Deletes a server that is in maintenance and has no connections. */
     public void delete(String backendName, String name) throws RefusedChangeException {
         synchronized (proxies) {
             ServerRuntime server = backend(backendName).server(name);
@@ -116,7 +106,7 @@ public final class ServerChanges {
         }
     }
 
-    /** {@code set server ssl}: for new connections of traffic; checks go on as configured. */
+    /** Implements {@code set server ssl} for new traffic connections. Checks keep their configured setting. */
     public void useTls(ServerRuntime server, boolean on) throws RefusedChangeException {
         Server line = server.config();
         TlsClient settings =
@@ -139,7 +129,7 @@ public final class ServerChanges {
         around.closeIdle(server);
     }
 
-    /** {@code set server fqdn}: it stays where it is until the new name has an address. */
+    /** Implements {@code set server fqdn}. The server keeps its address until the new name resolves. */
     public void rename(ServerRuntime server, String hostName) throws RefusedChangeException {
         ServerName naming = server.config().naming();
         if (naming == null || naming.resolvers() == null) {
@@ -172,7 +162,7 @@ public final class ServerChanges {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** The lowest number that is not taken, which it is then. */
+    /** Returns the lowest free id and adds it to the set. */
     static int freeId(Set<Integer> taken) {
         int id = 1;
         while (!taken.add(id)) {
@@ -245,7 +235,7 @@ public final class ServerChanges {
         String unable = "unable to use %s/%s for tracking as it ".formatted(backendName, name);
         Server line = leader.config();
         ServersFile file = leader.backendRuntime().part().serversFile();
-        // Servers that come and go track only those that stay, so there can be no circle.
+        // Dynamic servers may track only static ones, which rules out cycles.
         if (leader.isDynamic() || (file != null && file.path().equals(line.position().file()))) {
             throw new RefusedChangeException(unable + "is a dynamic server.\n");
         }
@@ -255,7 +245,7 @@ public final class ServerChanges {
         }
     }
 
-    /** Puts a server to work, in the place of the one of its name if there is one. */
+    /** Activates a server, replacing any existing server of the same name. */
     void install(BackendRuntime backend, Prepared prepared, boolean byCommand) {
         ServerRuntime former = backend.server(prepared.line().name());
         ServerRuntime server = proxies.newServer(backend, prepared.line());
@@ -277,7 +267,7 @@ public final class ServerChanges {
         }
     }
 
-    /** Takes a server out; its requests end as they would have, those in its queue go elsewhere. */
+    /** Removes a server. Its active requests finish normally, and queued ones are redispatched. */
     void retire(ServerRuntime server) {
         checks.remove(server);
         proxies.takeOut(server);

@@ -18,11 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps the servers of a backend as its {@code servers-file} has them. A new text counts wholly or
- * not at all, and only when two looks in a row found it, so that a file is not taken while it is
- * being written. Works on a virtual thread of its own.
- */
+/** Keeps a backend's servers in sync with its {@code servers-file}, on a dedicated virtual thread. New content is applied entirely or not at all, and only after two consecutive polls have returned it, so that a partly written file is ignored. */
 public final class ServersFileWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServersFileWatch.class);
     private static final long PERIOD_MS = 500;
@@ -33,7 +29,7 @@ public final class ServersFileWatch implements AutoCloseable {
     private final String path;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** The lines in force, by the server's name. */
+    /** The active lines by server name. */
     private Map<String, String> lines;
 
     private @Nullable String seen;
@@ -48,7 +44,7 @@ public final class ServersFileWatch implements AutoCloseable {
         this.lines = file.lines();
     }
 
-    /** Watches the file of each backend that has one, until closed. */
+    /** Starts a watcher for each backend that has a servers file. The caller must close them. */
     public static List<ServersFileWatch> start(ServerChanges changes) {
         List<ServersFileWatch> all = new ArrayList<>();
         for (BackendRuntime backend : changes.proxies().backends()) {
@@ -135,7 +131,7 @@ public final class ServersFileWatch implements AutoCloseable {
                 }
             }
         }
-        // In this order, so that the backend is never without a server in between.
+        // Add before removing, so that the backend is never left without a server.
         coming.forEach(server -> changes.install(backend, server, false));
         going.forEach(changes::retire);
         if (!next.equals(lines)) {

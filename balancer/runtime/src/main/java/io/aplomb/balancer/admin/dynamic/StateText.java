@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@code show servers state} answers and a state file holds: format version 1. */
+/** Formatter for {@code show servers state} and state files, in format version 1. */
 public final class StateText {
     private static final String STATE_HEADER =
             "1\n# be_id be_name srv_id srv_name srv_addr srv_op_state srv_admin_state srv_uweight"
@@ -26,23 +26,21 @@ public final class StateText {
                     + " srv_f_forced_id srv_fqdn srv_port srvrecord srv_use_ssl srv_check_port"
                     + " srv_check_addr srv_agent_addr srv_agent_port\n";
 
-    /**
-     * {@code srv_admin_state} of a server whose line says {@code disabled}, whatever came later.
-     */
+    /** {@code srv_admin_state} bit for a server configured as {@code disabled}, regardless of later changes. */
     static final int CONFIGURED_MAINT = 0x04;
 
     static final int FORCED_MAINT = 0x01;
     static final int FORCED_DRAIN = 0x08;
 
-    /** Forced, inherited, or for want of an address. */
+    /** Maintenance that is forced, inherited, or caused by failed name resolution. */
     static final int ANY_MAINT = 0x23;
 
-    /** By {@code set server fqdn} or an SRV record. */
+    /** The host name was set by {@code set server fqdn} or an SRV record. */
     static final int RENAMED = 0x40;
 
     private StateText() {}
 
-    /** The header and a line for each server, at this monotonic time. */
+    /** Returns the header and one line per server. @param nowMs the current monotonic time */
     public static String of(Collection<BackendRuntime> backends, long nowMs) {
         StringBuilder out = new StringBuilder(STATE_HEADER);
         for (BackendRuntime backend : backends) {
@@ -98,13 +96,13 @@ public final class StateText {
                 + "\n";
     }
 
-    /** The columns srv_fqdn, and srvrecord for a name with SRV records. */
+    /** Returns the srv_fqdn column, or the srvrecord column for a service name. */
     private static String name(ServerRuntime server, boolean service) {
         String name = server.hostName();
         return name == null || ServerName.isService(name) != service ? "-" : name;
     }
 
-    /** HAProxy marks the check of a {@code disabled} server even where there is none to go on. */
+    /** HAProxy marks the check of a {@code disabled} server as paused even if it has no check to resume. */
     private static boolean isPausedForGood(ServerRuntime server) {
         return server.config().disabled()
                 && !server.isDynamic()
@@ -115,7 +113,7 @@ public final class StateText {
         return set ? 1 : 0;
     }
 
-    /** One whose name leads nowhere has none, so that no restart sends requests to its last. */
+    /** Returns "-" for a server whose name does not resolve, so that a restart does not use its stale address. */
     private static String address(ServerRuntime server, ServerHealth health) {
         return server.endpoint() instanceof EndpointSpec.Inet(IpAddress ip, int _)
                         && !health.admin().contains(AdminMode.RESOLUTION_MAINT)
@@ -144,7 +142,7 @@ public final class StateText {
         };
     }
 
-    /** The mask {@code srv_admin_state} (management manual 9.3). */
+    /** Returns the {@code srv_admin_state} bit mask (management guide 9.3). */
     private static int administration(ServerRuntime server, ServerHealth health) {
         int bits = server.config().disabled() && !server.isDynamic() ? CONFIGURED_MAINT : 0;
         ServerName naming = server.config().naming();

@@ -1,4 +1,4 @@
-/** Changes to what runs without a reload: servers and backends that come and go, saved states. */
+/** Runtime changes without a reload: dynamic servers and backends, and saved server states. */
 @NullMarked
 package io.aplomb.balancer.admin.dynamic;
 

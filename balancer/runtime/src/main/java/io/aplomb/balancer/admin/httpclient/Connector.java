@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 
-/** Reaches servers as the settings say: by their resolvers, trusting their authorities. Blocks. */
+/** Opens blocking connections using the resolvers and trusted certificate authorities of the HTTP client settings. */
 public record Connector(HttpClientSettings settings) {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final int CONNECT_MS = 4_000;
 
-    /** What TLS is spoken with. */
+    /** Returns the TLS context for these settings. */
     public SSLContext tls() throws IOException, GeneralSecurityException {
         if (settings.verifies()) {
             return settings.caFile() == null || settings.caFile().equals("@system-ca")
@@ -38,7 +38,7 @@ public record Connector(HttpClientSettings settings) {
         return tls;
     }
 
-    /** A connection in clear to the first address of the host that takes it. */
+    /** Opens a plain TCP connection to the first address of the host that accepts it. */
     public Socket connect(URI target) throws IOException {
         int usual = "https".equals(target.getScheme()) ? HTTPS_PORT : HTTP_PORT;
         IOException last = new UnknownHostException("no address is known");
@@ -61,7 +61,7 @@ public record Connector(HttpClientSettings settings) {
         throw last;
     }
 
-    /** Those of the preferred family first. */
+    /** Sorts the addresses of the preferred family first. */
     static List<InetAddress> inOrder(List<InetAddress> addresses, boolean prefersV4) {
         return addresses.stream()
                 .sorted(

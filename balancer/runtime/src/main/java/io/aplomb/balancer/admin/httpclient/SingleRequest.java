@@ -26,13 +26,13 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** The command {@code httpclient}: one request of HTTP/1.1 on a connection of its own. Blocks. */
+/** Implementation of the {@code httpclient} command, which sends one blocking HTTP/1.1 request on a new connection. */
 public final class SingleRequest {
     private static final HeadLimits LIMITS = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
     private static final String REFUSAL = "Can't start the HTTP client";
     private static final int PATIENCE_MS = 30_000;
 
-    /** A response is held in memory whole. */
+    /** Limits the response size, since it is held entirely in memory. */
     private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
     private static final int READ_BYTES = 16_384;
@@ -46,11 +46,7 @@ public final class SingleRequest {
 
     private SingleRequest() {}
 
-    /**
-     * The response with its body decoded, or as much as came and why no more.
-     *
-     * @param words method and URI
-     */
+    /** Returns the response with its decoded body. On failure, returns the part received and an error message. @param words the method and the URI */
     public static String run(
             HttpClientSettings settings, List<String> words, @Nullable String body) {
         if (words.size() < 2) {
@@ -128,7 +124,7 @@ public final class SingleRequest {
                 parsed = parser.parse(in, response);
             }
             if (parsed != HeadParser.Result.COMPLETE) {
-                throw new IOException("no response of HTTP/1");
+                throw new IOException("not an HTTP/1 response");
             }
         } while (response.status() < FIRST_FINAL_STATUS);
         text.append(
@@ -156,7 +152,7 @@ public final class SingleRequest {
         }
     }
 
-    /** False at the end of the stream. */
+    /** Reads more data. Returns false at end of stream. */
     private boolean readMore(InputStream from) throws IOException {
         if (!in.isWritable()
                 || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > PATIENCE_MS) {

@@ -11,19 +11,13 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Tells of requests that were lost, or saved by another try, from the counters that are there
- * anyway: a request costs nothing more. Looks once a second, on one thread.
- *
- * <p>The first trouble is told at once. While it lasts it is told ever more seldom, so that a
- * backend which always has some errors does not fill the history of a machine.
- */
+/** Emits timeline events for requests that failed or were saved by a retry. It polls the existing counters once a second, so requests incur no extra cost. Not thread-safe. <p>The first error is reported immediately. Continuing errors are reported with exponential backoff, so that a backend which always has some errors does not flood the machine's history. */
 public final class RequestNews {
 
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final long LONGEST_PAUSE_MS = 600_000;
 
-    /** Without trouble for that long, the next one is a new one. */
+    /** After this long without errors, the backoff is reset. */
     private static final long PEACE_MS = 30_000;
 
     private final EventSink sink;
@@ -33,7 +27,7 @@ public final class RequestNews {
         this.sink = sink;
     }
 
-    /** One backend. */
+    /** Reporting state of one backend. */
     private static final class Trouble {
         private Map<Figure, Long> seen;
         private final Map<Figure, Long> untold = new EnumMap<>(Figure.class);
@@ -46,11 +40,7 @@ public final class RequestNews {
         }
     }
 
-    /**
-     * Looks at the counters.
-     *
-     * @param nowMs of a monotonic clock
-     */
+    /** Polls the counters of the backends. @param nowMs the current monotonic time */
     public void look(Collection<BackendRuntime> all, long nowMs) {
         for (BackendRuntime backend : all) {
             look(backend.name(), read(backend), nowMs);

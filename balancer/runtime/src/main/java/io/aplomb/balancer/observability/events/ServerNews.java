@@ -11,10 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Tells when a server comes or goes, and when a backend has none left. It is known by name, so that
- * a reload is no news. Any thread but event loops.
- */
+/** Emits timeline events when a server's availability changes and when a backend has no usable server. Servers are identified by name, so a reload causes no events. Thread-safe, but must not be called on an event loop. */
 public final class ServerNews {
 
     private final EventSink sink;
@@ -25,7 +22,7 @@ public final class ServerNews {
         this.sink = sink;
     }
 
-    /** How a server stands, as far as it matters to others. */
+    /** A server's availability as the timeline reports it. */
     private enum Standing {
         UP,
         FAILING,
@@ -43,10 +40,10 @@ public final class ServerNews {
         }
     }
 
-    /** What was read of a server at one moment. */
+    /** Consistent snapshot of a server's availability and last check result. */
     private record Reading(Standing standing, CheckResult check) {}
 
-    /** Something may have happened to a server: a check, a command, a word of its agent. */
+    /** Emits events for any change of the server after a check, a command or an agent reply. */
     public synchronized void look(ServerRuntime server) {
         BackendRuntime backend = server.backendRuntime();
         String name = backend.name() + '/' + server.name();
@@ -69,7 +66,7 @@ public final class ServerNews {
         };
     }
 
-    /** What the check said; nothing where it did not decide. */
+    /** Returns the check's failure message, or an empty string if the check did not cause the change. */
     private static String reason(Reading now) {
         CheckResult check = now.check();
         if (now.standing() == Standing.ASIDE || !check.status().isFailure()) {

@@ -1,4 +1,4 @@
-/** What the load balancer tells the timeline: servers that come and go, requests that suffer. */
+/** Timeline events of the load balancer: server state changes and failed or retried requests. */
 @NullMarked
 package io.aplomb.balancer.observability.events;
 

@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Closes what is of no more use, where a failure changes nothing. */
+/** Closes resources whose failure to close does not matter. */
 final class Closing {
 
     private Closing() {}
@@ -16,7 +16,7 @@ final class Closing {
         try {
             resource.close();
         } catch (IOException e) {
-            // Nothing is lost with a resource that is given up anyway.
+            // The resource is being discarded anyway.
         }
     }
 }

@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Syslog by UDP (RFC 5426): a message a datagram. Bound at once, read from {@link #begin} on. */
+/** Receiver for syslog over UDP (RFC 5426), with one message per datagram. The socket is bound on construction and read after {@link #begin}. */
 final class DatagramInput implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramInput.class);
 
-    /** The most UDP can carry. */
+    /** Upper bound on the size of a UDP datagram. */
     private static final int MAX_BYTES = 65_535;
 
     private final DatagramChannel channel;
@@ -50,7 +50,7 @@ final class DatagramInput implements AutoCloseable {
         };
     }
 
-    /** Messages go there from now on, without line end. */
+    /** Sets the consumer of messages, which receives them without line terminators. */
     void giveTo(Consumer<String> receiver) {
         messages = receiver;
     }

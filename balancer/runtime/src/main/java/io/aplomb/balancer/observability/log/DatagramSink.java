@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
-/** UDP. The name is resolved at the first line, and again after a failure. */
+/** Log sink for UDP. The host name is resolved for the first line and again after a failure. */
 final class DatagramSink implements LogSink {
 
     private final String host;
@@ -33,7 +33,7 @@ final class DatagramSink implements LogSink {
                 to = new InetSocketAddress(InetAddress.getByName(host), port);
                 address = to;
             }
-            // Not connected: a refusal told by ICMP would fail the next line.
+            // Left unconnected, because an ICMP error would otherwise fail the next line.
             open.send(ByteBuffer.wrap(line), to);
         } catch (IOException e) {
             address = null;

@@ -4,7 +4,7 @@ import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 
-/** {@code stdout}, {@code stderr} or an inherited descriptor, which is left open. */
+/** Log sink for {@code stdout}, {@code stderr} or an inherited descriptor, which it never closes. */
 final class DescriptorSink implements LogSink {
 
     private final int descriptor;
@@ -24,6 +24,6 @@ final class DescriptorSink implements LogSink {
 
     @Override
     public void close() {
-        // It was there before and belongs to whoever gave it.
+        // The sink does not own the descriptor.
     }
 }

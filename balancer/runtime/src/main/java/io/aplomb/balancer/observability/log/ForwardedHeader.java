@@ -4,10 +4,7 @@ import io.aplomb.balancer.model.LogTarget;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts the header of a target's format before lines of other programs, from what their own headers
- * said, as recorded from HAProxy 2.6. For one thread.
- */
+/** Formats the header of a forwarded message for a target, using the fields of the original header. Matches output recorded from HAProxy 2.6. Not thread-safe. */
 final class ForwardedHeader {
 
     private static final int FACILITY_SHIFT = 3;

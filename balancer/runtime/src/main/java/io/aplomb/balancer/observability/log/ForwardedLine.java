@@ -1,11 +1,6 @@
 package io.aplomb.balancer.observability.log;
 
-/**
- * A line of another program on its way to a target.
- *
- * @param level of its priority, 0 if it has none
- * @param arrivedUs microseconds since 1970
- */
+/** A message from another program that is being forwarded to a target. @param level the severity from its priority, or 0 if it has none @param arrivedUs arrival time in microseconds since the epoch */
 record ForwardedLine(ReceivedLine received, int level, long arrivedUs) implements LogLine {
 
     @Override

@@ -13,16 +13,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes lines from any thread to their targets without making the caller wait. One for the process;
- * it outlives reloads, so that destinations that stay keep their queue.
- */
+/** Routes log lines to their targets without blocking the caller. The process has one instance, which survives reloads so that unchanged destinations keep their queues. Thread-safe. */
 public final class LogDispatcher implements AutoCloseable {
 
-    /** {@code -} of RFC 5424. */
+    /** The NILVALUE of RFC 5424. */
     private static final String NO_STRUCTURED_DATA = "-";
 
-    /** The bits of a priority that tell how severe it is (RFC 5424 section 6.2.1). */
+    /** Mask of the severity bits in a priority (RFC 5424 section 6.2.1). */
     private static final int SEVERITY = 7;
 
     private final Rings rings = new Rings();
@@ -32,10 +29,7 @@ public final class LogDispatcher implements AutoCloseable {
     private final AtomicLong sentByFormer = new AtomicLong();
     private final AtomicLong droppedByFormer = new AtomicLong();
 
-    /**
-     * One {@code log} line of one section: each section samples by itself, though its lines equal
-     * another's.
-     */
+    /** Identifies one {@code log} line of one section. Sections sample independently, even if their lines are equal. */
     private record Place(List<LogTarget> section, int index) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -52,12 +46,7 @@ public final class LogDispatcher implements AutoCloseable {
         this.identity = identity;
     }
 
-    /**
-     * A configuration was taken up: headers name this sender from now on, and destinations that no
-     * line names any more are given up once their lines are sent. What a session of the former
-     * configuration still has to tell opens them again, until the next call. Waits for at most a
-     * second a destination; for control threads.
-     */
+    /** Applies a new configuration: sets the sender identity, and flushes and closes destinations that are no longer configured. A session of the previous configuration that still logs reopens its destination until the next call. Blocks for up to a second per destination, so it must run on a control thread. */
     public void use(LogIdentity sender, Set<LogTarget> named) {
         identity = sender;
         sampled.clear();
@@ -73,18 +62,12 @@ public final class LogDispatcher implements AutoCloseable {
         }
     }
 
-    /**
-     * A line about a proxy, for its targets.
-     *
-     * @param level syslog severity, 0 (emerg) .. 7 (debug)
-     * @param wallUs microseconds since 1970
-     * @param message without line end
-     */
+    /** Logs a line to a proxy's targets. @param level syslog severity, from 0 (emerg) to 7 (debug) @param wallUs microseconds since the epoch @param message the text without a line terminator */
     public void log(LogSettings settings, int level, long wallUs, String message) {
         log(settings, level, wallUs, NO_STRUCTURED_DATA, message);
     }
 
-    /** The same with structured data. */
+    /** Logs a line with structured data to a proxy's targets. */
     public void log(
             LogSettings settings, int level, long wallUs, String structuredData, String message) {
         String tag = settings.tag();
@@ -98,17 +81,17 @@ public final class LogDispatcher implements AutoCloseable {
         dispatch(settings.targets(), entry);
     }
 
-    /** A line about the process, for the targets of the global section. */
+    /** Logs a line about the process to the targets of the global section. */
     public void log(List<LogTarget> targets, int level, long wallUs, String message) {
         dispatch(targets, new LogEntry(level, wallUs, identity.tag(), NO_STRUCTURED_DATA, message));
     }
 
-    /** A line about something that has a name of its own in logs. */
+    /** Logs a line with its own syslog tag. */
     public void log(List<LogTarget> targets, String tag, int level, long wallUs, String message) {
         dispatch(targets, new LogEntry(level, wallUs, tag, NO_STRUCTURED_DATA, message));
     }
 
-    /** A line for a ring or {@code stdout}; under any other name it goes to the standard error. */
+    /** Writes a line to the named ring or to {@code stdout}. Any other name selects standard error. */
     public void debug(String sink, long wallUs, String message) {
         LogRing ring = rings.config(sink);
         Destination where =
@@ -124,7 +107,7 @@ public final class LogDispatcher implements AutoCloseable {
                 message);
     }
 
-    /** A line of another program, without line end and one char an octet. */
+    /** Forwards a message from another program. The line has no terminator and holds one byte per char. */
     void forward(List<LogTarget> targets, long arrivedUs, String line) {
         ReceivedLine received = ReceivedLine.of(line);
         int level = Math.max(0, received.priority()) & SEVERITY;
@@ -140,7 +123,7 @@ public final class LogDispatcher implements AutoCloseable {
         }
     }
 
-    /** More severe than the target's minimum is told as the minimum. */
+    /** Caps the severity of a line at the target's minimum level. */
     private static LogLine limited(LogLine line, int minLevel) {
         return line.level() >= minLevel ? line : line.at(minLevel);
     }
@@ -202,24 +185,24 @@ public final class LogDispatcher implements AutoCloseable {
         };
     }
 
-    /** What {@code ring} sections keep. */
+    /** Returns the buffers of the {@code ring} sections. */
     public Rings rings() {
         return rings;
     }
 
-    /** Lines lost since the start, because a queue was full or a target away. */
+    /** Returns the number of lines lost since startup because a queue was full or a target unreachable. */
     public long dropped() {
         return droppedByFormer.get()
                 + queues.values().stream().mapToLong(LogQueue::dropped).sum()
                 + rings.figures().stream().mapToLong(Rings.Figures::dropped).sum();
     }
 
-    /** Lines handed to the system since the start. */
+    /** Returns the number of lines passed to the operating system since startup. */
     public long sent() {
         return sentByFormer.get() + queues.values().stream().mapToLong(LogQueue::sent).sum();
     }
 
-    /** Sends what waits, for at most a second a target, and ends. */
+    /** Flushes the queues, waiting up to a second per target, and closes them. */
     @Override
     public void close() {
         queues.values().forEach(LogQueue::close);

@@ -1,13 +1,6 @@
 package io.aplomb.balancer.observability.log;
 
-/**
- * One message on its way to a target.
- *
- * @param level syslog severity, 0 (emerg) .. 7 (debug)
- * @param wallUs when it was made, microseconds since 1970
- * @param structuredData of RFC 5424, {@code -} for none
- * @param message without line end, one char an octet
- */
+/** A locally generated log message. @param level syslog severity, from 0 (emerg) to 7 (debug) @param wallUs creation time in microseconds since the epoch @param structuredData RFC 5424 structured data, or {@code -} for none @param message the text without a line terminator, one byte per char */
 record LogEntry(int level, long wallUs, String tag, String structuredData, String message)
         implements LogLine {
 

@@ -3,10 +3,7 @@ package io.aplomb.balancer.observability.log;
 import io.aplomb.balancer.model.LogTarget;
 import java.util.function.Supplier;
 
-/**
- * Puts the header of a target's format before messages (manual 4.2 "log", option format), as
- * recorded from HAProxy 2.6. Remembers the texts of the last second; for one thread.
- */
+/** Formats the message header for a target (manual 4.2, "log", option format), matching output recorded from HAProxy 2.6. Caches the timestamp text of the current second. Not thread-safe. */
 final class LogHeader {
 
     private static final int FACILITY_SHIFT = 3;
@@ -14,14 +11,12 @@ final class LogHeader {
     private final LogTimes times = new LogTimes();
     private final ForwardedHeader forwarded = new ForwardedHeader(times);
 
-    /**
-     * @param sender asked at each line, as a reload may change it
-     */
+    /** Creates the formatter. @param sender evaluated for each line, because a reload may change it */
     LogHeader(Supplier<LogIdentity> sender) {
         this.sender = sender;
     }
 
-    /** Appends the header to an empty or filled builder. */
+    /** Appends the header to the builder. */
     void append(StringBuilder out, LogTarget target, LogLine line) {
         LogIdentity identity = sender.get();
         switch (line) {
@@ -68,7 +63,7 @@ final class LogHeader {
                 times.appendIso(out, entry.wallUs(), identity.zone());
                 out.append(' ');
             }
-            // An own line has no other header than this program's.
+            // A locally generated line has no original header to preserve.
             case RAW, AS_RECEIVED -> {}
         }
     }

@@ -3,11 +3,5 @@ package io.aplomb.balancer.observability.log;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who logs: what goes into the headers of all lines.
- *
- * @param hostName of {@code log-send-hostname}, null without it: HAProxy's headers then name nobody
- * @param tag of {@code log-tag} in the global section, or the program's name
- * @param zone of the times in headers
- */
+/** The sender information in log headers. @param hostName the value of {@code log-send-hostname}, or null, in which case HAProxy's headers omit the real host name @param tag the global {@code log-tag}, or the program name @param zone the time zone of header timestamps */
 public record LogIdentity(@Nullable String hostName, String tag, long pid, ZoneId zone) {}

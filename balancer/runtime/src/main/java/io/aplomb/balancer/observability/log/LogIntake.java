@@ -17,10 +17,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/**
- * What {@code log-forward} sections take in. One for the process; addresses that stay keep their
- * sockets over a reload. For control threads.
- */
+/** Receiving side of the {@code log-forward} sections. The process has one instance; unchanged addresses keep their sockets across reloads. Thread-safe; meant for control threads. */
 public final class LogIntake implements AutoCloseable {
 
     private final LogDispatcher logs;
@@ -28,18 +25,16 @@ public final class LogIntake implements AutoCloseable {
     private final LongAdder received = new LongAdder();
     private Map<EndpointSpec, DatagramInput> open = Map.of();
 
-    /** Opened for a configuration that is not in force yet. */
+    /** Sockets opened for a configuration that is not active yet. */
     private Map<EndpointSpec, DatagramInput> opened = Map.of();
 
-    /**
-     * @param wallUs microseconds since 1970
-     */
+    /** Creates the intake. @param wallUs supplies the time in microseconds since the epoch */
     public LogIntake(LogDispatcher logs, LongSupplier wallUs) {
         this.logs = logs;
         this.wallUs = wallUs;
     }
 
-    /** Tells each address that is listened on with TCP, and who takes its connections. */
+    /** Passes each TCP bind line and the handler for its connections to {@code listen}. */
     public void streams(
             List<LogForward> sections, TlsContexts tls, BiConsumer<Bind, Admission> listen) {
         for (LogForward section : sections) {
@@ -57,17 +52,12 @@ public final class LogIntake implements AutoCloseable {
         };
     }
 
-    /** Lines since the start; any thread. */
+    /** Returns the number of lines received since startup. Callable from any thread. */
     public long received() {
         return received.sum();
     }
 
-    /**
-     * Binds what a configuration listens on with UDP and is not open yet; {@link #use} or {@link
-     * #giveUp} follows.
-     *
-     * @throws BindFailure for the first address that cannot be had; nothing stays open then
-     */
+    /** Binds the UDP addresses of a configuration that are not open yet. Must be followed by {@link #use} or {@link #giveUp}. @throws BindFailure for the first address that cannot be bound; the newly opened sockets are then closed */
     public synchronized void prepare(List<LogForward> sections) throws BindFailure {
         Map<EndpointSpec, DatagramInput> next = new HashMap<>();
         opened = next;
@@ -85,13 +75,13 @@ public final class LogIntake implements AutoCloseable {
         }
     }
 
-    /** Closes what {@link #prepare} opened. */
+    /** Closes the sockets that {@link #prepare} opened. */
     public synchronized void giveUp() {
         opened.values().forEach(DatagramInput::close);
         opened = Map.of();
     }
 
-    /** Takes the configuration up for which {@link #prepare} was called. */
+    /** Activates the configuration that was passed to {@link #prepare}. */
     public synchronized void use(List<LogForward> sections) {
         Map<EndpointSpec, DatagramInput> next = new HashMap<>();
         for (LogForward section : sections) {
@@ -115,7 +105,7 @@ public final class LogIntake implements AutoCloseable {
         open = next;
     }
 
-    /** Takes nothing in any more. */
+    /** Closes all UDP sockets. */
     @Override
     public synchronized void close() {
         giveUp();

@@ -1,14 +1,14 @@
 package io.aplomb.balancer.observability.log;
 
-/** What a target is sent: a line of this program's own, or one it passes on. */
+/** A line for a log target, either generated locally or forwarded. */
 sealed interface LogLine permits LogEntry, ForwardedLine {
 
-    /** Syslog severity, 0 (emerg) .. 7 (debug). */
+    /** Returns the syslog severity, from 0 (emerg) to 7 (debug). */
     int level();
 
-    /** Without header and line end, one char an octet. */
+    /** Returns the text without header or line terminator, one byte per char. */
     String message();
 
-    /** The same at another level. */
+    /** Returns a copy with another severity. */
     LogLine at(int level);
 }

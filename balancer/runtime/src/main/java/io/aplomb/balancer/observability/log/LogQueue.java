@@ -10,13 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The way to one destination: a bounded queue and the thread that empties it. {@link #offer} is for
- * any thread and never waits.
- */
+/** Bounded queue and writer thread for one log destination. {@link #offer} is thread-safe and never blocks. */
 final class LogQueue implements AutoCloseable {
 
-    /** About two seconds of 4,000 lines; more than that behind is better dropped than late. */
+    /** About two seconds at 4,000 lines per second; a larger backlog is better dropped than delivered late. */
     private static final int CAPACITY = 8_192;
 
     private static final long POLL_MS = 200;
@@ -48,7 +45,7 @@ final class LogQueue implements AutoCloseable {
         }
     }
 
-    /** Lines that did not fit or could not be sent. */
+    /** Returns the number of lines that did not fit or could not be sent. */
     long dropped() {
         return dropped.get();
     }
@@ -74,7 +71,7 @@ final class LogQueue implements AutoCloseable {
         try {
             return items.poll(POLL_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            // Nobody but close() interrupts, to end a wait early.
+            // An interrupt only ends the wait early.
             return items.poll();
         }
     }
@@ -91,7 +88,7 @@ final class LogQueue implements AutoCloseable {
         }
     }
 
-    /** The octets with their line end, which does not count in the limit. */
+    /** Encodes the line, truncated to the limit, and appends a line terminator that does not count towards it. */
     private static byte[] line(StringBuilder builder, int maxLength) {
         byte[] octets = Octets.of(builder.append('\n').toString());
         if (octets.length <= maxLength + 1) {
@@ -102,7 +99,7 @@ final class LogQueue implements AutoCloseable {
         return cut;
     }
 
-    /** Sends what waits, for at most a second, and ends. */
+    /** Flushes the queue, waiting up to a second, and stops the thread. */
     @Override
     public void close() {
         closing = true;

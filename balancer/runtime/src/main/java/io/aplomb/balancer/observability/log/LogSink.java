@@ -2,14 +2,10 @@ package io.aplomb.balancer.observability.log;
 
 import java.io.IOException;
 
-/** Where finished lines go. Used by one thread, which may wait in it. */
+/** Output for formatted log lines. Used by a single thread, which it may block. */
 interface LogSink extends AutoCloseable {
 
-    /**
-     * Sends a line with its line end.
-     *
-     * @throws IOException when it did not get through; the next line is tried anew
-     */
+    /** Sends a line, including its terminator. @throws IOException if sending failed; the sink remains usable for the next line */
     void send(byte[] line) throws IOException;
 
     @Override

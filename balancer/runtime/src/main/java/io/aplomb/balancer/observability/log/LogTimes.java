@@ -6,7 +6,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Times as headers have them. Remembers the texts of the last second; for one thread. */
+/** Timestamp formatter for log headers, which caches the text of the current second. Not thread-safe. */
 final class LogTimes {
 
     private static final long US_PER_SECOND = 1_000_000;
@@ -22,7 +22,7 @@ final class LogTimes {
     private String offsetText = "";
     private int year;
 
-    /** {@code Oct 5 14:10:11}. */
+    /** Formats a time such as {@code Oct 5 14:10:11}. */
     String bsd(long wallUs, ZoneId zone) {
         remember(wallUs, zone);
         return bsdText;
@@ -33,7 +33,7 @@ final class LogTimes {
         return year;
     }
 
-    /** {@code 2026-10-05T14:10:11.000123+02:00}. */
+    /** Appends a time such as {@code 2026-10-05T14:10:11.000123+02:00}. */
     void appendIso(StringBuilder out, long wallUs, ZoneId zone) {
         remember(wallUs, zone);
         String micros = Long.toString(Math.floorMod(wallUs, US_PER_SECOND) + US_PER_SECOND);

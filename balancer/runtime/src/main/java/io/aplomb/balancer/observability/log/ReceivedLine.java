@@ -6,15 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A syslog message taken apart, of RFC 3164 or RFC 5424. What is neither is a message as a whole,
- * with its priority if it has one. All texts have one char an octet.
- *
- * @param whole as it came, without line end
- * @param priority facility times 8 plus severity, -1 for none; as big as the sender wrote it
- * @param time as written by the sender
- * @param structuredData with its brackets
- */
+/** A parsed syslog message in RFC 3164 or RFC 5424 format. For any other input, everything after the optional priority is the message. All strings hold one byte per char. @param whole the original line without its terminator @param priority facility times 8 plus severity, or -1 if absent; not range-checked @param time the sender's timestamp @param structuredData the structured data, including its brackets */
 record ReceivedLine(
         String whole,
         int priority,
@@ -48,19 +40,15 @@ record ReceivedLine(
                     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov",
                     "Dec");
 
-    /** A sender's clock in its own words. */
+    /** A timestamp as the sender wrote it. */
     sealed interface Time {
-        /** For a header of RFC 3164: the digits of the sender, whatever its zone. */
+        /** Formats the time for an RFC 3164 header, without time zone conversion. */
         String bsd();
 
-        /**
-         * For a header of RFC 5424.
-         *
-         * @param year for times that have none
-         */
+        /** Formats the time for an RFC 5424 header. @param year used if the timestamp has none */
         String iso(int year);
 
-        /** {@code Oct 5 14:10:11}. */
+        /** A timestamp such as {@code Oct 5 14:10:11}. */
         record Bsd(String bsd) implements Time {
             @Override
             public String iso(int year) {
@@ -72,7 +60,7 @@ record ReceivedLine(
             }
         }
 
-        /** {@code 2003-10-11T22:14:15.003Z}. */
+        /** A timestamp such as {@code 2003-10-11T22:14:15.003Z}. */
         record Iso(String text, String bsd) implements Time {
             @Override
             public String iso(int year) {
@@ -81,12 +69,12 @@ record ReceivedLine(
         }
     }
 
-    /** Whether its sender said that it knows no time (RFC 5424 section 6.2.3). */
+    /** Returns whether the timestamp is the NILVALUE (RFC 5424 section 6.2.3). */
     boolean hasNilTime() {
         return whole.startsWith("<" + priority + ">1 - ");
     }
 
-    /** Takes a message apart; any text is one. */
+    /** Parses a message. Accepts any text. */
     static ReceivedLine of(String whole) {
         Matcher priority = PRIORITY.matcher(whole);
         if (!priority.lookingAt()) {
@@ -124,10 +112,7 @@ record ReceivedLine(
         return bare(whole, number, rest);
     }
 
-    /**
-     * Where the structured data that begins there ends (RFC 5424 section 6.3), -1 if it does not.
-     * No pattern: those of Java need a stack as deep as the text is long.
-     */
+    /** Returns the end of the structured data at the given offset (RFC 5424 section 6.3), or -1 if it is malformed. Avoids a regular expression, whose stack depth would grow with the text length. */
     private static int structuredDataEnd(String text, int begin) {
         int at = begin;
         if (text.charAt(at) == '-') {

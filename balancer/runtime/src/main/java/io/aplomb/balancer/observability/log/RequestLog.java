@@ -9,10 +9,7 @@ import io.aplomb.balancer.routing.stream.Termination.Cause;
 import io.aplomb.http.Dialect;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes the line of a stream when its frontend wants one (manual 8.3): {@code dontlognull}, {@code
- * dontlog-normal}, {@code log-separate-errors}, {@code logasap}, {@code set-log-level}.
- */
+/** Writes a stream's log line according to its frontend's options (manual 8.3): {@code dontlognull}, {@code dontlog-normal}, {@code log-separate-errors}, {@code logasap} and {@code set-log-level}. */
 public final class RequestLog {
 
     private static final int LEVEL_ERROR = 3;
@@ -25,11 +22,7 @@ public final class RequestLog {
         this.dispatcher = dispatcher;
     }
 
-    /**
-     * The response's head (HTTP) or the connection to the server (TCP) is there: with {@code
-     * logasap}, or a format that has nothing to wait for, the line is written now, and {@link
-     * #ended} will write none.
-     */
+    /** Handles the arrival of the response head (HTTP) or the server connection (TCP). With {@code logasap}, or a format that needs no later data, writes the line now, and {@link #ended} writes none. */
     public void begun(Stream stream) {
         if (isEarly(stream)) {
             stream.figures().early(true);
@@ -40,7 +33,7 @@ public final class RequestLog {
 
     private static boolean isEarly(Stream stream) {
         LogSettings settings = stream.frontendConfig().log();
-        // Whether a session is empty or normal shows only at its end.
+        // Whether a session is empty or normal is known only at its end.
         return settings.logAsap()
                 || (!settings.targets().isEmpty()
                         && !settings.dontLogNull()
@@ -49,7 +42,7 @@ public final class RequestLog {
                         && !settings.format().awaitsEnd());
     }
 
-    /** The stream is over. */
+    /** Writes the line of a finished stream, unless it was written early. */
     public void ended(Stream stream) {
         if (!stream.figures().early()) {
             stream.figures().early(stream.frontendConfig().log().logAsap());
@@ -57,13 +50,7 @@ public final class RequestLog {
         }
     }
 
-    /**
-     * A connection ended in its handshakes ({@code error-log-format}, or HAProxy's own line). It is
-     * an error, so {@code dontlog-normal} does not silence it. As HAProxy, says nothing for a proxy
-     * without any log format.
-     *
-     * @param silence whether the client just said too little
-     */
+    /** Logs a connection that failed during its handshakes, using {@code error-log-format} or HAProxy's default line. This is an error, so {@code dontlog-normal} does not suppress it. As in HAProxy, nothing is logged for a proxy without a log format. @param silence whether the client merely sent too little data */
     public void connectionFailed(Stream stream, boolean silence) {
         LogSettings settings = stream.frontendConfig().log();
         if (!settings.targets().isEmpty() && !(silence && settings.dontLogNull())) {
@@ -118,7 +105,7 @@ public final class RequestLog {
         return out.toString();
     }
 
-    /** Nothing came from the client: a probe of another program. */
+    /** Returns whether the client sent nothing, as a monitoring probe does. */
     private static boolean isNull(Stream stream) {
         return stream.figures().bytesFromClient() == 0
                 && !stream.figures().isHeard()

@@ -7,13 +7,10 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The last lines that fit in some memory. Lines have numbers that never come back, by which readers
- * know where they are; whoever is too slow misses what made room. Any thread.
- */
+/** Size-bounded buffer of the most recent lines. Lines have increasing sequence numbers by which readers track their position; a slow reader misses evicted lines. Thread-safe. */
 final class RingBuffer {
 
-    /** Lines are not copied for ever while writers wait. */
+    /** Bounds the time for which a reader blocks writers. */
     private static final int MAX_LINES_A_READ = 1_024;
 
     private static final long NS_PER_MS = 1_000_000;
@@ -24,19 +21,14 @@ final class RingBuffer {
     private long first;
     private @Nullable RingFile file;
 
-    /**
-     * What a reader gets.
-     *
-     * @param next the number it goes on with
-     * @param missed lines that were gone before it came
-     */
+    /** Result of a read. @param next the sequence number at which to continue @param missed the number of lines evicted before they were read */
     record Lines(List<byte[]> lines, long next, long missed) {}
 
     RingBuffer(int sizeBytes) {
         this.sizeBytes = sizeBytes;
     }
 
-    /** Adds a line without line end. */
+    /** Adds a line, which must not include a terminator. */
     synchronized void append(byte[] line) {
         if (file != null) {
             file.append(line);
@@ -47,7 +39,7 @@ final class RingBuffer {
         notifyAll();
     }
 
-    /** Copies the lines to a file from now on, with null to none. Closes the former one. */
+    /** Sets the backing file, or null for none, and closes the previous one. */
     synchronized void backWith(@Nullable RingFile next) {
         if (file != null) {
             file.close();
@@ -70,17 +62,17 @@ final class RingBuffer {
         }
     }
 
-    /** The number of the oldest line. */
+    /** Returns the sequence number of the oldest line. */
     synchronized long begin() {
         return first;
     }
 
-    /** The number the next line will have. */
+    /** Returns the sequence number that the next line will get. */
     synchronized long end() {
         return first + lines.size();
     }
 
-    /** Some lines from a number on; none when there are no more yet. */
+    /** Returns a batch of lines starting at the sequence number; empty if there are none yet. */
     synchronized Lines from(long number) {
         long start = Math.max(number, first);
         List<byte[]> found = new ArrayList<>();
@@ -94,7 +86,7 @@ final class RingBuffer {
         return new Lines(found, start + found.size(), start - number);
     }
 
-    /** Waits for a line of that number, or for so long. */
+    /** Waits until the line with the sequence number exists or the timeout expires. */
     synchronized void await(long number, long patienceMs) throws InterruptedException {
         long deadline = System.nanoTime() + patienceMs * NS_PER_MS;
         long leftMs = patienceMs;

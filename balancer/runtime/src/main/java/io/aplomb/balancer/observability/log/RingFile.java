@@ -11,11 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The {@code backing-file} of a ring: its lines, written round and round in a file of fixed size. A
- * NUL follows the newest. It is written, not mapped, so that a full disk is an error and not a
- * crash. One thread at a time.
- */
+/** The {@code backing-file} of a ring, a fixed-size circular file in which a NUL follows the newest line. It is written rather than mapped, so that a full disk causes an error instead of a crash. Not thread-safe. */
 final class RingFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingFile.class);
@@ -32,9 +28,7 @@ final class RingFile {
         this.file = new RandomAccessFile(path.toFile(), "rw");
     }
 
-    /**
-     * Begins a new file and keeps the former one as NAME.bak; null, after a warning, if it cannot.
-     */
+    /** Creates a new file and renames the previous one to NAME.bak. On failure, logs a warning and returns null. */
     static @Nullable RingFile create(String name, int sizeBytes) {
         Path path = Path.of(name);
         try {
@@ -54,7 +48,7 @@ final class RingFile {
         }
     }
 
-    /** Adds a line without line end. */
+    /** Adds a line, which must not include a terminator. */
     void append(byte[] line) {
         int length = Math.min(line.length, sizeBytes - 2);
         byte[] bytes = Arrays.copyOf(line, length + 2);

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the lines of a ring to one receiver, on a thread of its own. While the receiver is away the
- * ring holds them; what was under way when a connection broke is sent again.
- */
+/** Sends the lines of a ring to one receiver on a dedicated thread. The ring buffers them while the receiver is unreachable; a batch whose transmission failed is sent again. */
 final class RingSender implements AutoCloseable {
 
     private static final long POLL_MS = 200;
@@ -79,12 +76,12 @@ final class RingSender implements AutoCloseable {
         return receiver.name().equals(name);
     }
 
-    /** The number of the next line to send; final once closed. */
+    /** Returns the sequence number of the next line to send, which is final after closing. */
     long position() {
         return next;
     }
 
-    /** Lines that were gone before they could be sent. */
+    /** Returns the number of lines evicted before they could be sent. */
     long missed() {
         return missed.get();
     }
@@ -107,12 +104,12 @@ final class RingSender implements AutoCloseable {
         }
     }
 
-    /** Before there is a line, as HAProxy does: the receiver sees at once who is there. */
+    /** Connects before the first line, as HAProxy does, so that the receiver sees the sender immediately. */
     private void connect() {
         try {
             link.send(new byte[0]);
         } catch (IOException away) {
-            // The first line tries again.
+            // Sending the first line retries the connection.
         }
     }
 
@@ -140,7 +137,7 @@ final class RingSender implements AutoCloseable {
         return out.toByteArray();
     }
 
-    /** Sends what waits, for at most a second. */
+    /** Sends the pending lines, waiting up to a second, and stops the thread. */
     @Override
     public void close() {
         closing = true;

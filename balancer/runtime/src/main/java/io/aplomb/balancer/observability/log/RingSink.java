@@ -3,7 +3,7 @@ package io.aplomb.balancer.observability.log;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** {@code log ring@NAME}. */
+/** Log sink for {@code log ring@NAME}. */
 final class RingSink implements LogSink {
 
     private final Rings rings;
@@ -25,6 +25,6 @@ final class RingSink implements LogSink {
 
     @Override
     public void close() {
-        // The ring lives as long as the configuration names it.
+        // The ring exists for as long as the configuration defines it.
     }
 }

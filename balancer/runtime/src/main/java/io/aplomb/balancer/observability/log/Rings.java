@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All rings of the process. They outlive reloads with what they hold. Any thread. */
+/** Registry of the process's log rings, which keep their contents across reloads. Thread-safe. */
 public final class Rings implements AutoCloseable {
 
     private volatile Map<String, Live> live = Map.of();
@@ -20,12 +20,12 @@ public final class Rings implements AutoCloseable {
 
     private record Live(LogRing config, RingBuffer buffer, List<RingSender> senders) {}
 
-    /** What receivers with {@code ssl} are spoken to with. Any thread. */
+    /** Supplies the TLS contexts for receivers configured with {@code ssl}. Must be thread-safe. */
     public interface Contexts {
         @Nullable CheckTls of(TlsClient settings);
     }
 
-    /** Keeps the rings of a configuration from now on, and no others. */
+    /** Activates the rings of a configuration and closes all others. */
     public synchronized void use(List<LogRing> wanted, Contexts tls) {
         contexts = tls;
         Map<String, Live> next = new LinkedHashMap<>();
@@ -79,11 +79,7 @@ public final class Rings implements AutoCloseable {
         return ring == null ? null : ring.buffer;
     }
 
-    /**
-     * What there is to know of each.
-     *
-     * @param dropped lines that receivers missed because they were too slow or away
-     */
+    /** Metrics of one ring. @param dropped lines that receivers missed because they were slow or unreachable */
     public record Figures(String name, long dropped, String description) {}
 
     public List<Figures> figures() {
@@ -97,18 +93,13 @@ public final class Rings implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * Someone who reads one.
-     *
-     * @param fromNow whether what is there already is left out
-     * @return null when there is no such ring
-     */
+    /** Creates a reader for a ring. @param fromNow whether to skip the existing lines @return null if there is no such ring */
     public @Nullable Reader reader(String name, boolean fromNow) {
         RingBuffer buffer = buffer(name);
         return buffer == null ? null : new Reader(buffer, fromNow ? buffer.end() : buffer.begin());
     }
 
-    /** Reads a ring in its order; for one thread. */
+    /** Sequential reader of a ring. Not thread-safe. */
     public static final class Reader {
         private final RingBuffer buffer;
         private long next;
@@ -118,7 +109,7 @@ public final class Rings implements AutoCloseable {
             this.next = next;
         }
 
-        /** What has come since, each line with its end; waits for at most so long, 0 for not. */
+        /** Returns the lines added since the last read, with terminators. Waits up to the timeout for one; 0 means no wait. */
         public String read(long patienceMs) throws InterruptedException {
             if (patienceMs > 0) {
                 buffer.await(next, patienceMs);
@@ -135,7 +126,7 @@ public final class Rings implements AutoCloseable {
         }
     }
 
-    /** Sends what waits, for at most a second a receiver, and ends. */
+    /** Sends the pending lines, waiting up to a second per receiver, and closes all rings. */
     @Override
     public void close() {
         use(List.of(), contexts);

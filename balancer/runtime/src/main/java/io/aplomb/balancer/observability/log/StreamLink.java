@@ -19,10 +19,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection on which much is sent and nothing expected. It is opened when there is something to
- * send, and again when the other side has closed it. For one thread, which waits in it.
- */
+/** Send-only stream connection. It is opened on demand and reopened after the peer closes it. Blocking and not thread-safe. */
 final class StreamLink implements AutoCloseable {
 
     private static final int IGNORED_BYTES = 1_024;
@@ -34,22 +31,15 @@ final class StreamLink implements AutoCloseable {
     private @Nullable SocketChannel channel;
     private @Nullable SSLSocket secured;
 
-    /**
-     * Where it leads.
-     *
-     * @param source our end of a TCP connection, null for the system's choice
-     * @param preamble sent first on each connection, before TLS
-     */
+    /** Destination of the connection. @param source the local TCP address, or null to let the system choose @param preamble bytes sent first on each connection, before TLS */
     record Route(EndpointSpec endpoint, EndpointSpec.@Nullable Inet source, byte[] preamble) {}
 
-    /** Puts TLS over a connection. */
+    /** Layers TLS over a connection. */
     interface TlsLayer {
         SSLSocket over(Socket connected) throws IOException;
     }
 
-    /**
-     * @param sendTimeoutMs how long the other side may take nothing; 0 for no limit
-     */
+    /** Creates an unconnected link. @param sendTimeoutMs how long the peer may accept no data; 0 for no limit */
     StreamLink(Route route, long connectTimeoutMs, long sendTimeoutMs, @Nullable TlsLayer layer) {
         this.layer = layer;
         this.route = route;
@@ -57,11 +47,7 @@ final class StreamLink implements AutoCloseable {
         this.sendTimeoutMs = sendTimeoutMs;
     }
 
-    /**
-     * Sends all octets.
-     *
-     * @throws IOException when they may not have arrived; the next call connects anew
-     */
+    /** Sends all bytes. @throws IOException if they may not have arrived; the next call reconnects */
     void send(byte[] octets) throws IOException {
         SocketChannel open = channel;
         if (open != null && (secured == null ? hasEnded(open) : hasEnded(secured))) {
@@ -84,7 +70,7 @@ final class StreamLink implements AutoCloseable {
         }
     }
 
-    /** Else the first octets after a restart of the other side would go nowhere. */
+    /** Detects a closed connection, on which the first bytes after a restart of the peer would be lost. */
     private static boolean hasEnded(SocketChannel open) {
         ByteBuffer ignored = ByteBuffer.allocate(IGNORED_BYTES);
         try {
@@ -107,7 +93,7 @@ final class StreamLink implements AutoCloseable {
         }
     }
 
-    /** The JDK's TLS blocks: only closing the connection under it ends a write. */
+    /** Writes through TLS. The JDK's TLS write blocks, and only closing the underlying channel aborts it. */
     private void write(SocketChannel under, SSLSocket open, byte[] octets) throws IOException {
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         if (sendTimeoutMs > 0) {
@@ -134,7 +120,7 @@ final class StreamLink implements AutoCloseable {
             open.register(selector, SelectionKey.OP_WRITE);
             while (octets.hasRemaining()) {
                 if (selector.select(sendTimeoutMs) == 0) {
-                    throw new IOException("the log server takes nothing");
+                    throw new IOException("timed out writing to the log server");
                 }
                 selector.selectedKeys().clear();
                 int _ = open.write(octets);

@@ -3,13 +3,10 @@ package io.aplomb.balancer.observability.log;
 import io.aplomb.balancer.model.EndpointSpec;
 import java.io.IOException;
 
-/**
- * A connection to a syslog server, lines told apart by their line ends (RFC 6587 section 3.4.2). It
- * is opened at the first line and again after a failure, at most once in {@value #RETRY_MS} ms.
- */
+/** Log sink for a stream connection to a syslog server, with newline framing (RFC 6587 section 3.4.2). Connects for the first line and again after a failure, at most once every {@value #RETRY_MS} ms. */
 final class StreamSink implements LogSink {
 
-    /** Lines that come while a server is away must not each try to connect. */
+    /** Prevents a connection attempt for every line while the server is unreachable. */
     private static final long RETRY_MS = 1_000;
 
     private static final int CONNECT_TIMEOUT_MS = 2_000;
@@ -30,7 +27,7 @@ final class StreamSink implements LogSink {
     @Override
     public void send(byte[] line) throws IOException {
         if (System.nanoTime() - notBeforeNs < 0) {
-            throw new IOException("the log server was away a moment ago");
+            throw new IOException("waiting to reconnect to the log server");
         }
         try {
             link.send(line);

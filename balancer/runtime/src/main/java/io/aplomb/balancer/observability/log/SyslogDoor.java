@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who sends syslog to a {@code bind} line of a {@code log-forward} section. Event loops. */
+/** Admission control for syslog connections to a {@code bind} line of a {@code log-forward} section. Called on event loops. */
 final class SyslogDoor implements Admission {
 
     private static final Logger LOG = LoggerFactory.getLogger(SyslogDoor.class);
 
-    /** Whoever is one too many waits in the kernel's queue and is looked at again so often. */
+    /** Retry interval at the connection limit; excess clients wait in the kernel's accept queue. */
     private static final long ASK_AGAIN_MS = 100;
 
     private final LogForward section;
@@ -34,10 +34,7 @@ final class SyslogDoor implements Admission {
     private final Gauge senders;
     private final Consumer<String> messages;
 
-    /**
-     * @param senders those of all lines of the section
-     * @param messages is given each message, without waiting
-     */
+    /** Creates the admission control. @param senders the connection count across all bind lines of the section @param messages receives each message and must not block */
     SyslogDoor(
             LogForward section,
             Bind bind,
@@ -65,7 +62,7 @@ final class SyslogDoor implements Admission {
         loop.adopt(connection);
     }
 
-    /** Nothing came for too long. */
+    /** Deadline that closes an idle connection. */
     private static final class Silence extends Deadline {
         private final ChannelHandlerContext ctx;
 
@@ -79,12 +76,12 @@ final class SyslogDoor implements Admission {
         }
     }
 
-    /** One connection. */
+    /** Handler for one connection. */
     private final class Sender extends ChannelInboundHandlerAdapter {
 
         private final Loop loop;
 
-        /** Room for one message and what one read brings besides. */
+        /** Holds one partial message plus the data of one read. */
         private final ByteBuf input = Unpooled.buffer(SyslogFrames.MAX_BYTES);
 
         private @Nullable Silence silence;

@@ -5,20 +5,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells the messages of a syslog connection apart: those that begin with a digit have their length
- * in front, the others end at a line end (RFC 6587 section 3.4). Both may come on one connection.
- */
+/** Frame decoder for syslog over a stream (RFC 6587 section 3.4). A frame that starts with a digit has a length prefix; any other ends at a newline. Both kinds may occur on one connection. */
 final class SyslogFrames {
 
-    /** HAProxy's buffer: what is longer is no message. */
+    /** Maximum message size, equal to HAProxy's buffer size. */
     static final int MAX_BYTES = 16_384;
 
     private static final int MAX_DIGITS = 5;
 
     private SyslogFrames() {}
 
-    /** A sender that speaks something else. */
+    /** Signals input that is not valid syslog framing. */
     static final class MalformedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -27,11 +24,7 @@ final class SyslogFrames {
         }
     }
 
-    /**
-     * Takes the next message, without its line end; null when it is not all there.
-     *
-     * @throws MalformedException when there can be none any more
-     */
+    /** Removes and returns the next message without its terminator, or null if it is incomplete. @throws MalformedException if the framing is invalid */
     static @Nullable String next(ByteBuf input) throws MalformedException {
         if (!input.isReadable()) {
             return null;
@@ -41,7 +34,7 @@ final class SyslogFrames {
             return untilLineEnd(input);
         }
         if (first < '1' || first > '9') {
-            throw new MalformedException("neither a priority nor a length");
+            throw new MalformedException("frame starts with neither a priority nor a length");
         }
         return counted(input);
     }
@@ -49,7 +42,7 @@ final class SyslogFrames {
     private static @Nullable String untilLineEnd(ByteBuf input) throws MalformedException {
         int length = input.bytesBefore((byte) '\n');
         if (Math.max(length, length < 0 ? input.readableBytes() : 0) > MAX_BYTES) {
-            throw new MalformedException("a message without end");
+            throw new MalformedException("unterminated message exceeds the size limit");
         }
         if (length < 0) {
             return null;
@@ -66,7 +59,7 @@ final class SyslogFrames {
             byte next = input.getByte(start + digits);
             if (next == ' ') {
                 if (length > MAX_BYTES) {
-                    throw new MalformedException("a message of " + length + " octets");
+                    throw new MalformedException("message too long: " + length + " bytes");
                 }
                 if (input.readableBytes() <= digits + length) {
                     return null;
@@ -75,14 +68,14 @@ final class SyslogFrames {
                 return withoutLineEnd(input.readCharSequence(length, ISO_8859_1).toString());
             }
             if (next < '0' || next > '9' || digits == MAX_DIGITS) {
-                throw new MalformedException("no length");
+                throw new MalformedException("invalid length prefix");
             }
             length = length * 10 + next - '0';
         }
         return null;
     }
 
-    /** Some senders end a message although its place ends anyway. */
+    /** Strips the newline that some senders append although the frame already delimits the message. */
     static String withoutLineEnd(String message) {
         return message.endsWith("\n") ? message.substring(0, message.length() - 1) : message;
     }

@@ -15,11 +15,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A unix datagram socket like {@code /dev/log}. Every line names its receiver anew, so that a
- * syslog daemon that was restarted gets the next one. Netty's channel is used because the JDK has
- * no unix datagrams.
- */
+/** Log sink for a unix datagram socket such as {@code /dev/log}. A failed send reconnects and retries, so a restarted syslog daemon receives the next line. Uses Netty because the JDK has no unix datagram sockets. */
 final class UnixDatagramSink implements LogSink {
 
     private static final long SEND_TIMEOUT_MS = 1_000;
@@ -53,7 +49,7 @@ final class UnixDatagramSink implements LogSink {
         ChannelFuture sent = open.writeAndFlush(Unpooled.wrappedBuffer(line));
         if (!sent.awaitUninterruptibly(SEND_TIMEOUT_MS)) {
             sent.cancel(false);
-            return new IOException("it takes no more lines");
+            return new IOException("send timed out");
         }
         return sent.cause();
     }

@@ -1,8 +1,4 @@
-/**
- * Log lines from event loops to syslog servers, files and terminals without ever making an event
- * loop wait: one bounded queue and one thread a destination; what does not fit is dropped and
- * counted.
- */
+/** Delivery of log lines to syslog servers, files and terminals without blocking an event loop. Each destination has a bounded queue and a thread; lines that do not fit are dropped and counted. */
 @NullMarked
 package io.aplomb.balancer.observability.log;
 

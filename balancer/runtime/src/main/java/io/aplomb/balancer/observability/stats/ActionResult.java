@@ -2,7 +2,7 @@ package io.aplomb.balancer.observability.stats;
 
 import org.jspecify.annotations.Nullable;
 
-/** What came of an action of the page's form; the name stands in the address of the next page. */
+/** Result of an action on the statistics page. The constant's name appears in the redirect URL. */
 enum ActionResult {
     DONE("active_up", "Action processed successfully."),
     NONE("active_going_down", "Nothing has changed."),

@@ -9,19 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The page's form: an action, a backend by name or {@code #id}, and servers of it. As in HAProxy a
- * form that leaves one of them out asks for nothing, and a wrong one is an error.
- *
- * @param servers in the order sent
- */
+/** The submitted admin form of the statistics page: an action, a backend by name or {@code #id}, and servers of that backend. As in HAProxy, a missing field means no action, and an invalid one is an error. @param servers the server names in submission order */
 record AdminForm(@Nullable String action, @Nullable String backend, List<String> servers) {
 
     AdminForm {
         servers = List.copyOf(servers);
     }
 
-    /** Reads {@code application/x-www-form-urlencoded}; what is no field of the page is skipped. */
+    /** Parses an {@code application/x-www-form-urlencoded} body, ignoring unknown fields. */
     static AdminForm parse(String body) {
         String action = null;
         String backend = null;
@@ -34,14 +29,14 @@ record AdminForm(@Nullable String action, @Nullable String backend, List<String>
                 case "b" -> backend = value;
                 case "s" -> servers.add(value);
                 default -> {
-                    // A field of a newer page: it changes nothing here.
+                    // Ignore unknown fields, which a newer page may send.
                 }
             }
         }
         return new AdminForm(action, backend, servers);
     }
 
-    /** A wrong escape names nothing there is. */
+    /** Decodes a value. An invalid escape yields an empty string, which matches nothing. */
     private static String decoded(String value) {
         try {
             return URLDecoder.decode(value, StandardCharsets.UTF_8);

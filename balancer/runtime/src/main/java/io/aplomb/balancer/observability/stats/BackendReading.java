@@ -15,7 +15,7 @@ import io.aplomb.balancer.upstream.health.ServerHealth;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the columns of backends and servers. */
+/** Builds the statistics rows of backends and servers. */
 final class BackendReading {
 
     private static final long MS_PER_S = 1_000;
@@ -189,7 +189,7 @@ final class BackendReading {
                 .count();
     }
 
-    /** Of the servers in rotation: the backups where no other is left. */
+    /** Sums the weights of the servers in rotation, which are the backups if no active server is usable. */
     private static long userWeight(BackendRuntime backend) {
         return backend.servers().stream()
                 .filter(server -> server.config().backup() == backend.onBackups())
@@ -202,7 +202,7 @@ final class BackendReading {
         return thenMs < 0 ? -1 : (nowMs - thenMs) / MS_PER_S;
     }
 
-    /** The word of the {@code balance} line. */
+    /** Returns the algorithm's {@code balance} keyword. */
     private static String algorithm(Balance balance) {
         return switch (balance) {
             case Balance.RoundRobin _ -> "roundrobin";

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-/** The columns of one kind of check, in the order of their meaning. */
+/** The statistics columns of one kind of check: health or agent. */
 record CheckColumns(
         Column status,
         Column code,

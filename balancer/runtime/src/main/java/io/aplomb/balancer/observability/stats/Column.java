@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/**
- * The columns of the statistics, in HAProxy's order (management manual 9.1): first those of every
- * proxy, then, from {@link #SSL_SESS} on, those of its modules. What follows, from {@link
- * #HOLD_CUR} on, is not HAProxy's: it is there only where the configuration uses it.
- */
+/** The statistics columns in HAProxy's order (management guide 9.1): first the core columns, then from {@link #SSL_SESS} the module columns. Those from {@link #HOLD_CUR} are Aplomb extensions, which appear only if the configuration uses the feature. */
 public enum Column {
     PXNAME("KNS", Type.STR, "Name of the section"),
     SVNAME("KNS", Type.STR, "Name of the server or listener, or FRONTEND or BACKEND"),
@@ -59,8 +55,8 @@ public enum Column {
     REQ_RATE("MRP", Type.U32, "HTTP requests in the last second"),
     REQ_RATE_MAX("MMP", Type.U32, "Most HTTP requests in one second"),
     REQ_TOT("MCP", Type.U64, "HTTP requests so far"),
-    CLI_ABRT("MCP", Type.U64, "Transfers that the client broke off"),
-    SRV_ABRT("MCP", Type.U64, "Transfers that the server broke off"),
+    CLI_ABRT("MCP", Type.U64, "Transfers aborted by the client"),
+    SRV_ABRT("MCP", Type.U64, "Transfers aborted by the server"),
     COMP_IN("MCP", Type.U64, "Bytes before compression"),
     COMP_OUT("MCP", Type.U64, "Bytes after compression"),
     COMP_BYP("MCP", Type.U64, "Bytes left uncompressed because of a limit"),
@@ -75,8 +71,8 @@ public enum Column {
     AGENT_STATUS("MOP", Type.STR, "Result of the last agent check"),
     AGENT_CODE("MOP", Type.U32, "Status code of the last agent check"),
     AGENT_DURATION("MDP", Type.U64, "Milliseconds that the last agent check took"),
-    CHECK_DESC("MOP", Type.STR, "Result of the last health check in words"),
-    AGENT_DESC("MOP", Type.STR, "Result of the last agent check in words"),
+    CHECK_DESC("MOP", Type.STR, "Description of the last health check result"),
+    AGENT_DESC("MOP", Type.STR, "Description of the last agent check result"),
     CHECK_RISE("CGS", Type.U32, "Good health checks that bring a server up"),
     CHECK_FALL("CGS", Type.U32, "Bad health checks that take a server down"),
     CHECK_HEALTH("CGS", Type.U32, "Score of the recent health checks"),
@@ -107,7 +103,7 @@ public enum Column {
     EINT("MCP", Type.U64, "Internal failures"),
     IDLE_CONN_CUR("MGP", Type.U32, "Idle connections not yet proven reusable"),
     SAFE_CONN_CUR("MGP", Type.U32, "Idle connections proven reusable"),
-    USED_CONN_CUR("MGP", Type.U32, "Server connections at work"),
+    USED_CONN_CUR("MGP", Type.U32, "Server connections in use"),
     NEED_CONN_EST("MGP", Type.U32, "Server connections likely to be needed"),
     UWEIGHT("MaP", Type.U32, "Weight as set; summed for a backend"),
     AGG_SERVER_STATUS("MGP", Type.U32, "Servers by state"),
@@ -142,7 +138,8 @@ public enum Column {
     HOLD_FAIL(
             "MCP",
             Type.U64,
-            "Total number of requests that waited in vain or found no room to wait"),
+            "Total number of requests that got no server after waiting or"
+ + " exceeded the hold limits"),
     EJECT_CUR("MGP", Type.U32, "Number of servers that are ejected as outliers"),
     EJECT_TOT("MCP", Type.U64, "Total number of ejections of outliers"),
     CIRCUIT_OPEN("MGP", Type.U32, "Whether the circuit breaker is open or half open"),
@@ -151,10 +148,10 @@ public enum Column {
     RETRY_DENIED("MCP", Type.U64, "Total number of retries refused by the retry budget"),
     MIRROR_TOT("MCP", Type.U64, "Total number of requests to be mirrored to this backend"),
     MIRROR_DROP("MCP", Type.U64, "Total number of requests to be mirrored that were not copied"),
-    LB_TIME("MGP", Type.U32, "Response time by which balance least-time goes"),
-    LB_LOAD("MGP", Type.U32, "Load by which balance load-header goes");
+    LB_TIME("MGP", Type.U32, "Response time used by balance least-time"),
+    LB_LOAD("MGP", Type.U32, "Load used by balance load-header");
 
-    /** What a value is, as the typed output says. */
+    /** The value type shown in the typed output. */
     public enum Type {
         U32,
         U64,
@@ -186,12 +183,12 @@ public enum Column {
         this.word = name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether HAProxy has no such column. */
+    /** Returns whether the column is an Aplomb extension. */
     boolean isExtension() {
         return compareTo(HOLD_CUR) >= 0;
     }
 
-    /** The name in the header line. */
+    /** Returns the name used in the header line. */
     public String word() {
         return word;
     }
@@ -204,12 +201,12 @@ public enum Column {
         return type;
     }
 
-    /** Origin, nature and scope, a letter each (management manual 9.2). */
+    /** Returns origin, nature and scope as one letter each (management guide 9.2). */
     String tags(RowKind kind) {
         return kind == RowKind.BACKEND && isGaugeOfBackends() ? "MGP" : tags;
     }
 
-    /** The number in the typed output. */
+    /** Returns the field number used in the typed output. */
     int position() {
         return ordinal();
     }

@@ -7,7 +7,7 @@ import io.aplomb.balancer.state.StepTimes;
 import io.aplomb.balancer.state.StepTimes.Step;
 import java.util.Locale;
 
-/** Columns that several kinds of lines fill from their counters. */
+/** Fills the columns that several row kinds derive from their counters. */
 final class CounterColumns {
 
     private CounterColumns() {}
@@ -28,7 +28,7 @@ final class CounterColumns {
                 .put(Column.SSL_FAILED_HANDSHAKE, counters.sum(Counter.TLS_FAILURES));
     }
 
-    /** Of servers and backends. */
+    /** Fills columns of server and backend rows. */
     static void upstream(StatsRow.Builder row, Counters counters) {
         traffic(row, counters);
         row.put(Column.ECON, counters.sum(Counter.CONNECT_ERRORS))
@@ -42,7 +42,7 @@ final class CounterColumns {
                 .put(Column.REUSE, counters.sum(Counter.REUSES));
     }
 
-    /** Of servers and backends. */
+    /** Fills columns of server and backend rows. */
     static void times(StatsRow.Builder row, StepTimes times) {
         row.put(Column.QTIME, times.averageMs(Step.QUEUE))
                 .put(Column.CTIME, times.averageMs(Step.CONNECT))
@@ -63,7 +63,7 @@ final class CounterColumns {
                 .put(Column.HRSP_OTHER, counters.sum(Counter.RESPONSES_OTHER));
     }
 
-    /** Of frontends and backends. */
+    /** Fills columns of frontend and backend rows. */
     static void compression(StatsRow.Builder row, Counters counters) {
         row.put(Column.COMP_IN, counters.sum(Counter.COMPRESSOR_IN))
                 .put(Column.COMP_OUT, counters.sum(Counter.COMPRESSOR_OUT))
@@ -71,7 +71,7 @@ final class CounterColumns {
                 .put(Column.COMP_RSP, counters.sum(Counter.COMPRESSED_RESPONSES));
     }
 
-    /** Of frontends and backends. */
+    /** Fills columns of frontend and backend rows. */
     static void cache(StatsRow.Builder row, Counters counters) {
         row.put(Column.CACHE_LOOKUPS, counters.sum(Counter.CACHE_LOOKUPS))
                 .put(Column.CACHE_HITS, counters.sum(Counter.CACHE_HITS));

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-/** Durations as HAProxy tells them to people. */
+/** Formatter for durations in HAProxy's human-readable format. */
 public final class Durations {
 
     private static final String[] UNITS = {"d", "h", "m", "s"};
@@ -8,7 +8,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /** As "2h3m" or "15s": the two largest units; "?" for a negative one. */
+    /** Formats the two largest units, such as "2h3m" or "15s". A negative duration yields "?". */
     public static String text(long seconds) {
         if (seconds < 0) {
             return "?";

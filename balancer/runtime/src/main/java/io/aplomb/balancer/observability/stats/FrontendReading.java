@@ -5,7 +5,7 @@ import io.aplomb.balancer.state.Counters;
 import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.state.FrontendRuntime.ListenerRuntime;
 
-/** Reads the columns of frontends and listeners. */
+/** Builds the statistics rows of frontends and listeners. */
 final class FrontendReading {
 
     private FrontendReading() {}
@@ -40,7 +40,7 @@ final class FrontendReading {
         return row.build();
     }
 
-    /** {@code option socket-stats} shows listeners on their own. */
+    /** Builds a listener row, which is shown with {@code option socket-stats}. */
     static StatsRow listener(ListenerRuntime listener) {
         FrontendRuntime frontend = listener.frontendRuntime();
         String name = listener.name();

@@ -2,7 +2,7 @@ package io.aplomb.balancer.observability.stats;
 
 import io.aplomb.balancer.model.StatsPage;
 
-/** The page of one {@code stats uri}. Made for one answer. */
+/** Renderer for the HTML page of a {@code stats uri}. An instance produces one response. */
 final class HtmlPage {
 
     private static final String[][] LEGEND = {
@@ -29,9 +29,7 @@ final class HtmlPage {
     private final boolean admin;
     private final StringBuilder out = new StringBuilder();
 
-    /**
-     * @param admin whether this client may act on servers
-     */
+    /** Creates the renderer. @param admin whether the client may perform actions on servers */
     HtmlPage(StatsPage page, StatsQuery query, StatsSnapshot snapshot, boolean admin) {
         this.page = page;
         this.query = query;

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-/** The lines of {@code show info}, in HAProxy's order (management manual 9.3 "show info"). */
+/** The fields of {@code show info} in HAProxy's order (management guide 9.3). */
 public enum InfoField {
     NAME("Name", "POS", Column.Type.STR, "Name of the program"),
     VERSION("Version", "POS", Column.Type.STR, "Version of the program"),
@@ -30,7 +30,7 @@ public enum InfoField {
     CURR_SSL_CONNS("CurrSslConns", "MGP", Column.Type.U32, "TLS connections open now"),
     CUM_SSL_CONNS("CumSslConns", "MCP", Column.Type.U32, "TLS connections so far"),
     MAXPIPES("Maxpipes", "CLP", Column.Type.U32, "Pipes allowed for splicing"),
-    PIPES_USED("PipesUsed", "MGP", Column.Type.U32, "Pipes at work"),
+    PIPES_USED("PipesUsed", "MGP", Column.Type.U32, "Pipes in use"),
     PIPES_FREE("PipesFree", "MGP", Column.Type.U32, "Idle pipes"),
     CONN_RATE("ConnRate", "MRP", Column.Type.U32, "Connections in the last second"),
     CONN_RATE_LIMIT("ConnRateLimit", "CLP", Column.Type.U32, "Connections allowed per second"),
@@ -67,7 +67,7 @@ public enum InfoField {
             Column.Type.U32,
             "Most full handshakes with servers in one second"),
     SSL_CACHE_LOOKUPS("SslCacheLookups", "MCP", Column.Type.U32, "TLS sessions looked up"),
-    SSL_CACHE_MISSES("SslCacheMisses", "MCP", Column.Type.U32, "TLS sessions looked up in vain"),
+    SSL_CACHE_MISSES("SslCacheMisses", "MCP", Column.Type.U32, "TLS session lookups that missed"),
     COMPRESS_BPS_IN(
             "CompressBpsIn", "MRP", Column.Type.U32, "Bytes before compression in the last second"),
     COMPRESS_BPS_OUT(
@@ -105,9 +105,9 @@ public enum InfoField {
     POOL_USED_BYTES("PoolUsed_bytes", "MGP", Column.Type.U64, "Bytes of memory in use"),
     START_TIME_SEC("Start_time_sec", "MDP", Column.Type.U32, "Start, in seconds since 1970"),
     TAINTED("Tainted", "SGP", Column.Type.STR, "Flags of unsupported features in use"),
-    /** Not HAProxy's. */
+    /** An Aplomb extension. */
     REGEX_LIMIT_HITS(
-            "RegexLimitHits", "MCP", Column.Type.U64, "Searches given up at the match limit");
+            "RegexLimitHits", "MCP", Column.Type.U64, "Regex searches aborted at the match limit");
 
     private final String label;
     private final String tags;

@@ -1,15 +1,11 @@
 package io.aplomb.balancer.observability.stats;
 
-/** {@code show info} (management manual 9.3). */
+/** Formatter for {@code show info} (management guide 9.3). */
 public final class InfoText {
 
     private InfoText() {}
 
-    /**
-     * A line for each field.
-     *
-     * @param described with what each field means
-     */
+    /** Formats one line per field. @param described whether to append each field's description */
     public static String plain(StatsSnapshot snapshot, boolean described) {
         StringBuilder out = new StringBuilder();
         for (InfoField field : snapshot.infoFields()) {
@@ -19,7 +15,7 @@ public final class InfoText {
         return out.toString();
     }
 
-    /** A line for each field, as {@code 6.Pid.1:SGP:u32:27729}. */
+    /** Formats one typed line per field, such as {@code 6.Pid.1:SGP:u32:27729}. */
     public static String typed(StatsSnapshot snapshot, boolean described) {
         StringBuilder out = new StringBuilder();
         for (InfoField field : snapshot.infoFields()) {

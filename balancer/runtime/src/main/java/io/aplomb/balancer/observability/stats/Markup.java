@@ -3,12 +3,12 @@ package io.aplomb.balancer.observability.stats;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Texts made safe for HTML and its attributes. */
+/** Escaping of text for HTML content, attributes and URLs. */
 final class Markup {
 
     private Markup() {}
 
-    /** Names come from the configuration and from servers: nothing of them is markup. */
+    /** Escapes HTML special characters, since the text may come from the configuration or from servers. */
     static String escape(String text) {
         StringBuilder out = new StringBuilder(text.length() + 16);
         for (int i = 0; i < text.length(); i++) {

@@ -5,18 +5,14 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a request for metrics asks for: {@code ?scope=server&scope=global&no-maint}.
- *
- * @param scopes all of them when the request names none
- */
+/** Parsed query string of a metrics request, such as {@code ?scope=server&scope=global&no-maint}. @param scopes the requested scopes; all of them if the request names none */
 record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
 
     MetricsQuery {
         scopes = Set.copyOf(scopes);
     }
 
-    /** A part of the metrics. */
+    /** A group of metrics. */
     enum Scope {
         GLOBAL,
         FRONTEND,
@@ -35,7 +31,7 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
         }
     }
 
-    /** Null when a scope is unknown or has no value: the request is a bad one. */
+    /** Parses a query string. Returns null for a bad request, in which a scope is unknown or has no value. */
     static @Nullable MetricsQuery parse(String query) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         boolean noMaintenance = false;

@@ -6,7 +6,7 @@ import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.state.RunningProxies;
 import java.util.Collection;
 
-/** Answers {@code http-request use-service}. Any thread; does not block. */
+/** Metrics services for {@code http-request use-service}. Thread-safe and non-blocking. */
 public final class MetricsService {
 
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4";
@@ -17,11 +17,7 @@ public final class MetricsService {
         this.reader = reader;
     }
 
-    /**
-     * The answer to a request.
-     *
-     * @param query of the request's target, without the question mark
-     */
+    /** Returns the Prometheus response to a request. @param query the query string without its question mark */
     public StatsAnswer answer(
             RunningProxies proxies, Collection<StickTable> tables, String method, String query) {
         if (!reads(method)) {
@@ -35,7 +31,7 @@ public final class MetricsService {
         return StatsAnswer.text(200, CONTENT_TYPE, text);
     }
 
-    /** The page of nginx's {@code stub_status}, blank for blank: monitors read it by position. */
+    /** Returns nginx's {@code stub_status} page with identical whitespace, because monitoring tools parse it by position. */
     public StatsAnswer stub(RunningProxies proxies, String method) {
         long open = 0;
         long accepted = 0;
@@ -46,7 +42,7 @@ public final class MetricsService {
             requests += each.counters().total(Counter.REQUESTS);
         }
         long passed = proxies.backends().stream().mapToLong(it -> it.sessions().current()).sum();
-        // This request is one of them; those of HTTP/2 share their connections.
+        // Add one for this request; HTTP/2 requests share connections.
         long busy = Math.min(open, passed + 1);
         String text =
                 ("Active connections: %d \nserver accepts handled requests\n %d %d %d \n"

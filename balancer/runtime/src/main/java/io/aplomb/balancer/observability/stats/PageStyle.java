@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-/** The style of the page: light and dark, states told by word and colour. */
+/** Style sheet of the statistics page, with light and dark themes. States are shown by both text and colour. */
 final class PageStyle {
 
     static final String CSS =

@@ -2,10 +2,10 @@ package io.aplomb.balancer.observability.stats;
 
 import java.util.Map;
 
-/** What is known of the whole process: the lines of {@code show info}. Any thread. */
+/** Source of the process-wide metrics of {@code show info}. Thread-safe. */
 @FunctionalInterface
 public interface ProcessFigures {
 
-    /** A consistent reading; fields without entry are zero. */
+    /** Returns a consistent snapshot. Missing fields are zero. */
     Map<InfoField, String> read();
 }

@@ -4,27 +4,27 @@ import io.aplomb.balancer.state.Gauge;
 import io.aplomb.balancer.state.RateLimit;
 import io.aplomb.balancer.transport.Pipes;
 
-/** What the whole process has taken on and may take on. Any thread. */
+/** Current process-wide load and its limits. Thread-safe. */
 public interface ProcessLoad {
 
-    /** Concurrent connections allowed, 0 for no limit. */
+    /** Returns the limit on concurrent connections, or 0 for none. */
     int maxConnections();
 
-    /** TLS connections now, of clients and to servers. */
+    /** Returns the gauge of open TLS connections, both from clients and to servers. */
     Gauge tlsConnections();
 
-    /** How many of them are allowed, 0 for no limit. */
+    /** Returns the limit on TLS connections, or 0 for none. */
     int maxTlsConnections();
 
-    /** Connections accepted; counted only while there is a limit. */
+    /** Returns the rate of accepted connections, which is counted only while a limit is set. */
     RateLimit connectionRate();
 
-    /** Sessions begun; counted only while there is a limit. */
+    /** Returns the rate of new sessions, which is counted only while a limit is set. */
     RateLimit sessionRate();
 
-    /** TLS connections accepted. */
+    /** Returns the rate of accepted TLS connections. */
     RateLimit tlsRate();
 
-    /** What it splices through. */
+    /** Returns the pipes used for splicing. */
     Pipes pipes();
 }

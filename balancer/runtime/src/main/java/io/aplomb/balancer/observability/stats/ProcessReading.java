@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** The lines of {@code show info} from what runs and from the machine. Any thread. */
+/** Collects the {@code show info} fields from the running proxies, the JVM and the operating system. Thread-safe. */
 public final class ProcessReading implements ProcessFigures {
 
     private static final long NS_PER_S = 1_000_000_000;
@@ -35,18 +35,11 @@ public final class ProcessReading implements ProcessFigures {
     private final long startedNs;
     private final long startedWallMs;
 
-    /**
-     * What the program is called.
-     *
-     * @param hostName shown as {@code node} where the configuration names none
-     * @param loops event loops at work
-     */
+    /** Identity of the program. @param hostName shown as {@code node} unless the configuration sets one @param loops the number of event loops */
     public record Program(
             String name, String version, LocalDate released, String hostName, int loops) {}
 
-    /**
-     * @param others the figures that are kept outside the data path
-     */
+    /** Creates the reader. @param others suppliers of the metrics that are kept outside the data path */
     public ProcessReading(
             Clock clock,
             Program program,
@@ -223,7 +216,7 @@ public final class ProcessReading implements ProcessFigures {
         info.put(field, Long.toString(parts.stream().mapToLong(figure).sum()));
     }
 
-    /** How many addresses of a frontend take connections. */
+    /** Counts the open listeners of a frontend. */
     private static final class FrontendCount {
 
         private FrontendCount() {}

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The figures in the text format of Prometheus, under the names of HAProxy's exporter. */
+/** Formatter for the Prometheus text format, using the metric names of HAProxy's exporter. */
 final class PrometheusText {
 
     private static final List<Map.Entry<String, InfoField>> PROCESS =
@@ -92,11 +92,11 @@ final class PrometheusText {
                     Column.HRSP_5XX,
                     Column.HRSP_OTHER);
 
-    /** Left out for a server that is not checked. */
+    /** Columns omitted for a server without health checks. */
     private static final List<Column> OF_CHECKS =
             List.of(Column.CHECK_STATUS, Column.CHECK_CODE, Column.CHECK_DURATION);
 
-    /** By the id of their backend. */
+    /** Server rows by backend id. */
     private final Map<Integer, List<StatsRow>> servers;
 
     private final StatsSnapshot snapshot;
@@ -206,7 +206,7 @@ final class PrometheusText {
         }
     }
 
-    /** For each state, how many of the rows are in it. */
+    /** Writes one sample per state, with the number of rows in that state. */
     private void states(
             String name, String labels, RowMetric metric, RowKind kind, List<StatsRow> rows) {
         if (rows.isEmpty()) {

@@ -7,7 +7,7 @@ import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.state.PoolFigures;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/** The columns {@code h1_*} and {@code h2_*} of frontends and backends. */
+/** Fills the {@code h1_*} and {@code h2_*} columns of frontends and backends. */
 final class ProtocolColumns {
     private ProtocolColumns() {}
 
@@ -30,7 +30,7 @@ final class ProtocolColumns {
         }
     }
 
-    /** Those of all servers together; the totals include deleted ones. */
+    /** Fills the columns summed over all servers; the totals include deleted servers. */
     static void backend(BackendRuntime backend, StatsRow.Builder row) {
         Counters counters = backend.counters();
         counted(row, counters);
@@ -74,7 +74,7 @@ final class ProtocolColumns {
                 .put(Column.H2_BACKEND_OPEN_STREAMS, openHttp2Streams(counters));
     }
 
-    /** From the figures of all versions: HTTP/1 is what is not HTTP/2. */
+    /** Derives the HTTP/1 columns by subtracting the HTTP/2 counts from the totals. */
     private static void others(
             StatsRow.Builder row,
             Counters counters,
@@ -100,7 +100,7 @@ final class ProtocolColumns {
         return less(counters.total(begun), counters.total(ended));
     }
 
-    /** Never negative, though loops count between two readings. */
+    /** Subtracts with a floor of zero, since the loops keep counting between the two reads. */
     private static long less(long whole, long part) {
         return Math.max(0, whole - part);
     }

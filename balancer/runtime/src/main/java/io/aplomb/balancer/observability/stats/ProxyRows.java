@@ -5,12 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lines of one proxy, in the order they are shown.
- *
- * @param frontend null for backends
- * @param backend null for frontends
- */
+/** The statistics rows of one proxy. @param frontend null if the proxy has no frontend @param backend null if the proxy has no backend */
 public record ProxyRows(
         Proxy proxy,
         @Nullable StatsRow frontend,
@@ -23,7 +18,7 @@ public record ProxyRows(
         servers = List.copyOf(servers);
     }
 
-    /** All of them. */
+    /** Returns all rows in display order. */
     public List<StatsRow> all() {
         List<StatsRow> rows = new ArrayList<>();
         if (frontend != null) {

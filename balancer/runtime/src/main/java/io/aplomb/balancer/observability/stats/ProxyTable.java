@@ -4,7 +4,7 @@ import io.aplomb.balancer.model.StatsPage;
 import java.util.List;
 import java.util.Locale;
 
-/** The table of one proxy on the page. */
+/** Renderer for one proxy's table on the statistics page. */
 final class ProxyTable {
 
     private static final String[][] GROUPS = {

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-/** What a line of the statistics is about. */
+/** The kind of object that a statistics row describes. */
 public enum RowKind {
     FRONTEND("Frontend", 0),
     LISTENER("Listener", 3),
@@ -19,17 +19,17 @@ public enum RowKind {
         return word;
     }
 
-    /** The letter of the typed output. */
+    /** Returns the letter used in the typed output. */
     char letter() {
         return word.charAt(0);
     }
 
-    /** The column {@code type}. */
+    /** Returns the value of the {@code type} column. */
     int number() {
         return number;
     }
 
-    /** The bit of {@code show stat <iid> <type> <sid>}: 1 frontends, 2 backends, 4 servers. */
+    /** Returns the type bit for {@code show stat <iid> <type> <sid>}: 1 for frontends, 2 for backends, 4 for servers. */
     int mask() {
         return 1 << number;
     }

@@ -3,10 +3,7 @@ package io.aplomb.balancer.observability.stats;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * The metrics of frontends, listeners, backends and servers under the names of HAProxy's own
- * exporter; a metric's name in lower case follows {@code haproxy_frontend_} and so on.
- */
+/** The Prometheus metrics of frontends, listeners, backends and servers, named as in HAProxy's exporter. A metric's name is the lower-case constant name with a prefix such as {@code haproxy_frontend_}. */
 enum RowMetric {
     CURRENT_QUEUE(Column.QCUR, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     MAX_QUEUE(Column.QMAX, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
@@ -199,11 +196,11 @@ enum RowMetric {
     NEED_CONNECTIONS_CURRENT(Column.NEED_CONN_EST, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
     UWEIGHT(Column.UWEIGHT, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     AGG_SERVER_STATUS(Column.STATUS, Kind.GAUGE, Form.SERVERS_BY_STATE, RowKind.BACKEND),
-    /** The former name of the one before. */
+    /** Former name of {@link #AGG_SERVER_STATUS}. */
     AGG_SERVER_CHECK_STATUS(Column.STATUS, Kind.GAUGE, Form.SERVERS_BY_STATE, RowKind.BACKEND),
     AGG_CHECK_STATUS(Column.CHECK_STATUS, Kind.GAUGE, Form.SERVERS_BY_STATE, RowKind.BACKEND);
 
-    /** The type Prometheus is told. */
+    /** The Prometheus metric type. */
     enum Kind {
         GAUGE,
         COUNTER;
@@ -213,14 +210,14 @@ enum RowMetric {
         }
     }
 
-    /** How a column becomes samples. */
+    /** Conversion of a column into samples. */
     enum Form {
         PLAIN,
-        /** Milliseconds become seconds. */
+        /** Converts milliseconds to seconds. */
         SECONDS_OF_MS,
-        /** One sample for each state, 1 for the present one. */
+        /** One sample per state, with value 1 for the current state. */
         STATES,
-        /** One sample for each state, with the number of the backend's servers that are in it. */
+        /** One sample per state, with the number of the backend's servers in that state. */
         SERVERS_BY_STATE,
         /** One sample for each class of HTTP status. */
         CODES
@@ -260,7 +257,7 @@ enum RowMetric {
         };
     }
 
-    /** Whether rows of that kind have this metric. */
+    /** Returns whether rows of the given kind have this metric. */
     boolean isOf(RowKind row) {
         return rows.contains(row);
     }

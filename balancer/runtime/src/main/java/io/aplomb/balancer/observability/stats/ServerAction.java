@@ -8,7 +8,7 @@ import io.aplomb.balancer.upstream.health.ServerState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an administrator can do to a server, from the page or the runtime socket. */
+/** Administrative actions on a server, available from the statistics page and the runtime socket. */
 public enum ServerAction {
     READY("ready"),
     DRAIN("drain"),
@@ -23,7 +23,7 @@ public enum ServerAction {
     AGENT_UP("arunn"),
     AGENT_DOWN("adown"),
     KILL_SESSIONS("shutdown"),
-    /** Like the next three a word of older pages, which scripts still send. */
+    /** This action and the next three come from older statistics pages; scripts still send them. */
     LEAVE_MAINT("enable"),
     ENTER_MAINT("disable"),
     ENTER_DRAIN("stop"),
@@ -35,7 +35,7 @@ public enum ServerAction {
         this.word = word;
     }
 
-    /** The word in the page's form. */
+    /** Returns the action's value in the admin form. */
     String word() {
         return word;
     }
@@ -49,12 +49,7 @@ public enum ServerAction {
         return null;
     }
 
-    /**
-     * Does it. Doing it twice is doing it once.
-     *
-     * @return false when it says nothing to this server: it has no such check, or is not there
-     *     where it is to be brought back from
-     */
+    /** Applies the action, which is idempotent. @return false if it does not apply, because the server lacks the check or is not in the mode to be left */
     public boolean apply(ServerRuntime server, ServerControl control) {
         if (this == KILL_SESSIONS) {
             control.shutdownSessions(server);

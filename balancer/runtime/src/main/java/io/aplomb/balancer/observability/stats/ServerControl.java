@@ -6,18 +6,15 @@ import io.aplomb.balancer.upstream.health.ServerHealth;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * What an administrator's wish about a server goes through, so that it is logged and takes effect.
- * Any thread.
- */
+/** Entry point for administrative changes to servers, which logs them and applies their effects. Thread-safe. */
 public interface ServerControl {
 
-    /** Lets something happen to a server's health; returns whether anything changed. */
+    /** Applies an event to a server's health and returns whether anything changed. */
     boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event);
 
-    /** Ends the sessions now on a server. */
+    /** Closes the server's current sessions. */
     void shutdownSessions(ServerRuntime server);
 
-    /** The monotonic time that {@link ServerHealth} is told, in milliseconds. */
+    /** Returns the monotonic time in milliseconds, as passed to {@link ServerHealth}. */
     long nowMs();
 }

@@ -1,6 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
-/** The colour a server is shown in, from its status. */
+/** Derives a server's CSS class and status text from its statistics row. */
 final class ServerStyle {
 
     private ServerStyle() {}
@@ -26,7 +26,7 @@ final class ServerStyle {
         return (server.number(Column.BCK) > 0 ? "backup_" : "active_") + state;
     }
 
-    /** As "2h3m UP 2/3 ↓". */
+    /** Returns the status text, such as "2h3m UP 2/3 ↓". */
     static String text(StatsRow server) {
         String status = server.text(Column.STATUS);
         if (status.equals("no check")) {

@@ -8,7 +8,7 @@ import io.aplomb.base.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads all figures of what runs. Any thread; counters go on while they are read. */
+/** Reads all statistics of the running proxies. Thread-safe; counters keep changing while they are read. */
 public final class SnapshotReader {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -21,7 +21,7 @@ public final class SnapshotReader {
         this.process = process;
     }
 
-    /** The present figures. */
+    /** Returns the current statistics. */
     public StatsSnapshot read(RunningProxies running) {
         long nowMs = clock.monotonicNs() / NS_PER_MS;
         List<ProxyRows> rows = new ArrayList<>();

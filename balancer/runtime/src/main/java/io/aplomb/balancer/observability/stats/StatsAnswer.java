@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An HTTP answer without its framing. The body is not to be changed. */
+/** An HTTP response without framing. Callers must not modify the body. */
 public record StatsAnswer(int status, List<Field> fields, byte[] body) {
 
     public StatsAnswer {

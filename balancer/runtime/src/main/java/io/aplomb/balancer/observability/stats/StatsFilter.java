@@ -3,28 +3,20 @@ package io.aplomb.balancer.observability.stats;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Which lines are wanted (management manual 9.3 "show stat").
- *
- * @param proxyId -1 for all
- * @param types sum of 1 for frontends, 2 backends, 4 servers, 8 listeners; -1 for all
- * @param id -1 for all
- * @param upOnly servers that are down are left out
- * @param withoutMaintenance servers in maintenance are left out
- */
+/** Filter for statistics rows (management guide 9.3, "show stat"). @param proxyId -1 for all @param types sum of 1 for frontends, 2 for backends, 4 for servers and 8 for listeners; -1 for all @param id -1 for all @param upOnly whether to omit servers that are down @param withoutMaintenance whether to omit servers in maintenance */
 public record StatsFilter(
         int proxyId, int types, int id, boolean upOnly, boolean withoutMaintenance) {
 
     public static final StatsFilter ALL = new StatsFilter(-1, -1, -1, false, false);
 
-    /** The wanted lines of a proxy. */
+    /** Returns the matching rows of a proxy. */
     Stream<StatsRow> rows(ProxyRows proxy) {
         return proxy.all().stream()
                 .filter(this::accepts)
                 .map(row -> row.kind() == RowKind.BACKEND ? backend(row, proxy.servers()) : row);
     }
 
-    /** Where servers may be hidden, its status tells how many of them are up. */
+    /** Appends the count of servers that are up to the backend's status if the filter may hide servers. */
     private StatsRow backend(StatsRow row, List<StatsRow> servers) {
         if (!upOnly && !withoutMaintenance) {
             return row;

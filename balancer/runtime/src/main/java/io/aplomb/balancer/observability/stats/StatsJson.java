@@ -3,12 +3,12 @@ package io.aplomb.balancer.observability.stats;
 import java.util.Iterator;
 import java.util.StringJoiner;
 
-/** The statistics as JSON, in HAProxy's shape (management manual 9.3 "show stat ... json"). */
+/** Formatter for statistics in HAProxy's JSON format (management guide 9.3, "show stat ... json"). */
 public final class StatsJson {
 
     private StatsJson() {}
 
-    /** An array of rows, each an array of fields. */
+    /** Returns an array of rows, each of which is an array of fields. */
     public static String stats(StatsSnapshot snapshot, StatsFilter filter) {
         StringBuilder out = new StringBuilder("[");
         Iterator<StatsRow> rows = StatsText.rows(snapshot, filter).iterator();
@@ -35,7 +35,7 @@ public final class StatsJson {
         out.append(fields);
     }
 
-    /** {@code show info json}. */
+    /** Returns the output of {@code show info json}. */
     public static String info(StatsSnapshot snapshot) {
         StringJoiner fields = new StringJoiner(",", "[", "]\n");
         for (InfoField each : snapshot.infoFields()) {
@@ -120,7 +120,7 @@ public final class StatsJson {
         return out.append('"').toString();
     }
 
-    /** {@code show schema json}: what the two other forms look like. */
+    /** Returns the output of {@code show schema json}, the schema of the other two outputs. */
     public static String schema() {
         return SCHEMA;
     }

@@ -4,13 +4,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/**
- * What a request for the statistics page asks for, from what follows the page's {@code stats uri}:
- * {@code ;csv;norefresh?scope=web}.
- *
- * @param result of the last action, as DONE; "" for none
- * @param scope part of a proxy's name, "" for all
- */
+/** Options of a statistics page request, parsed from the text after the {@code stats uri}, such as {@code ;csv;norefresh?scope=web}. @param result result of the last action, such as DONE; empty for none @param scope substring of the proxy names to show; empty for all */
 record StatsQuery(
         Form form,
         boolean upOnly,
@@ -19,10 +13,10 @@ record StatsQuery(
         String result,
         String scope) {
 
-    /** Longest scope HAProxy's own page takes. */
+    /** Maximum scope length, as on HAProxy's page. */
     static final int MAX_SCOPE = 20;
 
-    /** How the answer is written; the page itself says that it is in UTF-8. */
+    /** The response format. The HTML page declares its UTF-8 encoding itself. */
     enum Form {
         HTML("text/html"),
         CSV("text/plain"),
@@ -69,7 +63,7 @@ record StatsQuery(
         return new StatsQuery(form, upOnly, withoutMaintenance, noRefresh, result, scope);
     }
 
-    /** The part of a link that keeps the choices made, with other ones before the scope. */
+    /** Returns a link suffix with the given options followed by the current scope. */
     String link(boolean up, boolean refreshOff, String more) {
         return more
                 + (up ? ";up" : "")

@@ -5,20 +5,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The figures of one frontend, listener, server or backend. A column without value is empty in the
- * output.
- *
- * @param proxyId column {@code iid}
- * @param id column {@code sid}, 0 for frontends and backends
- */
+/** Immutable statistics of one frontend, listener, server or backend. A column without a value is empty in the output. @param proxyId the {@code iid} column @param id the {@code sid} column; 0 for frontends and backends */
 public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> values) {
 
     public StatsRow {
         values = Map.copyOf(values);
     }
 
-    /** A figure or a text. */
+    /** A numeric or text value. */
     public sealed interface Value {
         record Figure(long number) implements Value {}
 
@@ -37,12 +31,12 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
         return values.containsKey(column);
     }
 
-    /** A number, 0 where the column is empty. */
+    /** Returns the numeric value, or 0 if the column is empty. */
     public long number(Column column) {
         return values.get(column) instanceof Value.Figure(long number) ? number : 0;
     }
 
-    /** As printed; "" where the column is empty. */
+    /** Returns the value as text, or an empty string if the column is empty. */
     public String text(Column column) {
         return switch (values.get(column)) {
             case Value.Figure(long number) -> Long.toString(number);
@@ -61,7 +55,7 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
         return new Builder(kind, proxyId, id);
     }
 
-    /** Collects values; for one thread. */
+    /** Builder for a row. Not thread-safe. */
     static final class Builder {
         private final RowKind kind;
         private final int proxyId;
@@ -83,7 +77,7 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
             return this;
         }
 
-        /** Nothing is stored for null. Texts of the configuration and of servers come as octets. */
+        /** Stores a text value unless it is null. Text from the configuration and from servers holds raw UTF-8 bytes, which are decoded. */
         Builder put(Column column, @Nullable String text) {
             if (text != null) {
                 values.put(column, new Value.Text(Octets.decodeUtf8(text)));
@@ -91,7 +85,7 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
             return this;
         }
 
-        /** The columns in which HAProxy, too, knows nothing but zero here. */
+        /** Sets columns that are always zero in this row, as they are in HAProxy. */
         Builder zeros(Column... columns) {
             for (Column column : columns) {
                 put(column, 0);

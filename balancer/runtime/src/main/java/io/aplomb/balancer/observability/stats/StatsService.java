@@ -10,10 +10,7 @@ import io.aplomb.balancer.state.RunningProxies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Answers requests for the statistics page (configuration manual 4.2 "stats ..."). Accounts and
- * {@code stats http-request} rules have been seen to before. Any thread; does not block.
- */
+/** Handler for statistics page requests (configuration manual 4.2, "stats ..."). The caller has already applied authentication and the {@code stats http-request} rules. Thread-safe and non-blocking. */
 public final class StatsService {
 
     private final SnapshotReader reader;
@@ -24,21 +21,10 @@ public final class StatsService {
         this.control = control;
     }
 
-    /**
-     * One request.
-     *
-     * @param method GET, HEAD (answered as GET, the caller leaves the body out) or POST
-     * @param target path and query, beginning with the page's {@code stats uri}
-     * @param body of a POST; null when not all of it is there
-     */
+    /** A request for the page. @param method GET, POST or HEAD, which is handled like GET; the caller omits the body @param target path and query, starting with the page's {@code stats uri} @param body the POST body, or null if it is incomplete */
     public record Request(String method, String target, byte @Nullable [] body) {}
 
-    /**
-     * The answer to it.
-     *
-     * @param proxy whose page it is
-     * @param client what {@code stats admin} conditions look at
-     */
+    /** Returns the response to a request. @param proxy the proxy that owns the page @param client the context for evaluating {@code stats admin} conditions */
     public StatsAnswer answer(
             RunningProxies proxies, Proxy proxy, Request request, SampleContext client) {
         StatsPage page = proxy.stats();
@@ -89,7 +75,7 @@ public final class StatsService {
         return StatsAnswer.text(200, contentType, body);
     }
 
-    /** Manual 4.2 "stats scope": a dot is the proxy of the page itself. */
+    /** Applies "stats scope" (manual 4.2), in which a dot denotes the page's own proxy. */
     private static boolean inScope(StatsPage page, Proxy own, String name) {
         return page.scopes().isEmpty()
                 || page.scopes().contains(name)

@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * All figures at one moment, in the order of the configuration.
- *
- * @param process the lines of {@code show info}, as text
- */
+/** Immutable snapshot of all statistics, in configuration order. @param process the {@code show info} fields as text */
 public record StatsSnapshot(List<ProxyRows> proxies, Map<InfoField, String> process) {
 
     public StatsSnapshot {
@@ -16,12 +12,12 @@ public record StatsSnapshot(List<ProxyRows> proxies, Map<InfoField, String> proc
         process = Map.copyOf(process);
     }
 
-    /** A line of {@code show info}, "0" where there is none. */
+    /** Returns a {@code show info} field, defaulting to "0", or to an empty string for text fields. */
     public String info(InfoField field) {
         return process.getOrDefault(field, field.type() == Column.Type.STR ? "" : "0");
     }
 
-    /** The lines to show: HAProxy's, and our own once it has something to tell. */
+    /** Returns the fields to show: all of HAProxy's, and Aplomb's extension once it is non-zero. */
     List<InfoField> infoFields() {
         return Stream.of(InfoField.values()).filter(this::shows).toList();
     }

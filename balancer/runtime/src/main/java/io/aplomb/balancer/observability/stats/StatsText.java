@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The statistics as CSV and as typed lines (management manual 9.1 and 9.2). */
+/** Formatter for statistics in the CSV and typed formats (management guide 9.1 and 9.2). */
 public final class StatsText {
 
     private StatsText() {}
 
-    /** A header line, then a line for each row. */
+    /** Returns a header line followed by one line per row. */
     public static String csv(StatsSnapshot snapshot, StatsFilter filter) {
         List<Column> last = new ArrayList<>(Column.OF_MODULES);
         for (Column column : Column.EXTENSIONS) {
@@ -41,11 +41,7 @@ public final class StatsText {
         return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 
-    /**
-     * A line for each value: {@code F.2.0.0.pxname.1:KNS:str:web}.
-     *
-     * @param described with what each value means
-     */
+    /** Returns one line per value, such as {@code F.2.0.0.pxname.1:KNS:str:web}. @param described whether to append each column's description */
     public static String typed(StatsSnapshot snapshot, StatsFilter filter, boolean described) {
         StringBuilder out = new StringBuilder();
         rows(snapshot, filter).forEach(row -> typed(row, described, out));

@@ -1,14 +1,11 @@
 package io.aplomb.balancer.observability.stats;
 
-/** What appears beside a figure when it is pointed at or has the keyboard's focus. */
+/** Tooltips of the statistics page, shown on hover or keyboard focus. */
 final class Tips {
 
     private Tips() {}
 
-    /**
-     * @param markup shown always
-     * @param tip lines of text
-     */
+    /** Attaches a tooltip to markup. @param markup the HTML that is always visible @param tip the tooltip as plain text lines */
     static String more(String markup, String tip) {
         return "<span class=\"more\" tabindex=\"0\">"
                 + markup
@@ -40,8 +37,8 @@ final class Tips {
     static String queue(StatsRow row) {
         return new Lines()
                 .add("Held now", row, Column.HOLD_CUR, "")
-                .add("Held in all", row, Column.HOLD_TOT, "")
-                .add("Held in vain", row, Column.HOLD_FAIL, "")
+                .add("Total held", row, Column.HOLD_TOT, "")
+                .add("Failed holds", row, Column.HOLD_FAIL, "")
                 .text();
     }
 
@@ -95,7 +92,7 @@ final class Tips {
                 .text();
     }
 
-    /** {@code stats show-modules}: the figures of one module, by their names in the CSV. */
+    /** Returns one module's statistics under their CSV names ({@code stats show-modules}). */
     static String module(StatsRow row, String module) {
         Lines lines = new Lines();
         for (Column column : Column.OF_MODULES) {
@@ -116,7 +113,7 @@ final class Tips {
                 : "";
     }
 
-    /** One figure a line; columns without value are left out. */
+    /** Builder for tooltip text with one value per line, omitting empty columns. */
     private static final class Lines {
         private final StringBuilder text = new StringBuilder();
 

@@ -1,7 +1,4 @@
-/**
- * What the program tells about itself: a snapshot of all figures, and its forms as CSV, typed text,
- * JSON, an HTML page and metrics. Nothing here opens a socket.
- */
+/** Proxy statistics: a snapshot of all metrics and its rendering as CSV, typed text, JSON, HTML and Prometheus metrics. This package performs no socket I/O. */
 @NullMarked
 package io.aplomb.balancer.observability.stats;
 

@@ -6,17 +6,17 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The settings and the state of one source's trace. Any thread. */
+/** Settings and state of the trace of one source. Thread-safe. */
 public final class Trace {
 
-    /** A waiting one runs from its next start event on. */
+    /** The trace state. A waiting trace starts running at its next start event. */
     public enum State {
         STOPPED,
         WAITING,
         RUNNING
     }
 
-    /** What an event can be made to do. */
+    /** The actions that an event can trigger. */
     public enum Action {
         REPORT,
         START,
@@ -24,7 +24,7 @@ public final class Trace {
         PAUSE
     }
 
-    /** Errors, then what users observe, then steps of checks; the last three add nothing. */
+    /** Trace levels: errors, then user-visible events, then check steps. The last three add nothing. */
     public enum Level {
         ERROR,
         USER,
@@ -34,7 +34,7 @@ public final class Trace {
         DEVELOPER
     }
 
-    /** The event alone, then its summary; from {@code ADVANCED} on, its details too. */
+    /** Output detail: the event alone, then with its summary, and from {@code ADVANCED} on also with its details. */
     public enum Verbosity {
         QUIET,
         CLEAN,
@@ -44,7 +44,7 @@ public final class Trace {
         COMPLETE
     }
 
-    /** What events must have in common with the first one to be looked at. */
+    /** The lock-on criterion, which later events must share with the first one to be traced. */
     public enum Lock {
         BACKEND,
         CHECK,
@@ -57,12 +57,9 @@ public final class Trace {
         THREAD
     }
 
-    /** What an event happens to; asked on the thread that reports it. */
+    /** The object to which an event applies. Its methods are called on the reporting thread. */
     public interface Subject {
-        /**
-         * Equal for those that a criterion does not tell apart; null where it says nothing of this
-         * one.
-         */
+        /** Returns the value to compare for a lock-on criterion, or null if the criterion does not apply. */
         @Nullable Object identity(Lock criterion);
 
         String summary();
@@ -70,7 +67,7 @@ public final class Trace {
         String details();
     }
 
-    /** The sink that drops all. */
+    /** The sink that discards everything. */
     public static final String NO_SINK = "none";
 
     private final TraceSource source;
@@ -103,7 +100,7 @@ public final class Trace {
         return state;
     }
 
-    /** Goes to a state at once, and forgets what it was locked on. */
+    /** Changes the state immediately and clears the lock-on target. */
     public synchronized void state(State next) {
         state = next;
         lockedOn = null;
@@ -151,7 +148,7 @@ public final class Trace {
         return triggers.contains(new Trigger(action, event));
     }
 
-    /** A stopped trace that is given a start event waits for it. */
+    /** Enables or disables an action for an event. Enabling a start event makes a stopped trace wait for it. */
     public synchronized void set(Action action, Event event, boolean on) {
         if (!on) {
             triggers.remove(new Trigger(action, event));
@@ -163,7 +160,7 @@ public final class Trace {
         }
     }
 
-    /** Something has happened. Never waits for the sink. */
+    /** Reports an event. Never blocks on the sink. */
     public void report(Event event, Level importance, Subject subject) {
         String to = sink;
         if (isOn()
@@ -174,7 +171,7 @@ public final class Trace {
         }
     }
 
-    /** Lets an event start, pause or stop the trace; whether it is to be reported. */
+    /** Applies the event's start, pause and stop triggers, and returns whether to report it. */
     private synchronized boolean advance(Event event, Subject subject) {
         if (state == State.WAITING && does(Action.START, event)) {
             state = State.RUNNING;
@@ -202,7 +199,7 @@ public final class Trace {
                     case CLEAN, MINIMAL, SIMPLE -> " : " + subject.summary();
                     case ADVANCED, COMPLETE -> " : " + subject.summary() + subject.details();
                 };
-        // What peers send must neither end the line nor steer a terminal.
+        // Data from peers must not inject line breaks or terminal control characters.
         return "[%s|%d|%s] %s%s"
                 .formatted(
                         source.label(),

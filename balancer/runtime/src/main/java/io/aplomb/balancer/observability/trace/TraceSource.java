@@ -3,7 +3,7 @@ package io.aplomb.balancer.observability.trace;
 import java.util.List;
 import java.util.Locale;
 
-/** What can be traced. Sources and events have the names of HAProxy's nearest ones. */
+/** The traceable components. Sources and events use the names of their closest HAProxy equivalents. */
 public enum TraceSource {
     H2("HTTP/2 multiplexer", "rx_hdr", "h2s_end", "h2s_err"),
     FCGI("FastCGI multiplexer", "rsp_headers", "fstrm_end", "fstrm_err"),
@@ -12,7 +12,7 @@ public enum TraceSource {
     CHECK("Health-check", "tcp_check_eval", "hchck_succ", "hchck_err"),
     PT("Passthrough multiplexer", "pt_conn_new", "pt_conn_end", "pt_conn_err");
 
-    /** What happens to a stream or a check. */
+    /** An event in the life of a stream or a check. */
     public enum Event {
         PROGRESS,
         END,
@@ -35,12 +35,12 @@ public enum TraceSource {
         return description;
     }
 
-    /** The name of an event of this source. */
+    /** Returns this source's name for an event. */
     public String label(Event event) {
         return eventNames.get(event.ordinal());
     }
 
-    /** What an event of this source means. */
+    /** Returns this source's description of an event. */
     public String description(Event event) {
         return switch (event) {
             case PROGRESS -> this == CHECK ? "step done" : "server reached";

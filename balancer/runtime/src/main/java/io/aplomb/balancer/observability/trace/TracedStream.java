@@ -12,13 +12,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stream in a trace: its usual log line as it would be now, and its heads as the rules have left
- * them.
- */
+/** Trace subject for a stream: its standard log line at this point, and its heads as modified by the rules. */
 record TracedStream(Stream stream) implements Trace.Subject {
 
-    /** All streams' own, and those of the protocols on its two sides. */
+    /** Returns the stream source and the protocol sources of both sides. */
     Set<TraceSource> sources() {
         if (!isHttp()) {
             return EnumSet.of(TraceSource.STREAM, TraceSource.PT);

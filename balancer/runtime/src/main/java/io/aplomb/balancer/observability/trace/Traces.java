@@ -7,16 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The traces of all sources. They outlive reloads. Any thread. */
+/** The traces of all sources, which survive reloads. Thread-safe. */
 public final class Traces {
     private final List<Trace> all;
 
-    /** All that a request reads while nothing is traced. */
+    /** The only field that a request reads while tracing is off. */
     private volatile boolean anyOn;
 
-    /**
-     * @param sinks takes the name of a sink and a line, without waiting
-     */
+    /** Creates the traces. @param sinks receives a sink name and a line; must not block */
     public Traces(BiConsumer<String, String> sinks) {
         all =
                 Arrays.stream(TraceSource.values())
@@ -32,14 +30,14 @@ public final class Traces {
         return all.get(source.ordinal());
     }
 
-    /** A server's answer begins, or for TCP its connection is there. On the stream's loop. */
+    /** Reports that a server's response has started or, for TCP, that it is connected. Called on the stream's loop. */
     public void begun(Stream stream) {
         if (anyOn) {
             report(Event.PROGRESS, stream);
         }
     }
 
-    /** A stream is over. On its loop. */
+    /** Reports the end of a stream. Called on the stream's loop. */
     public void ended(Stream stream) {
         if (anyOn) {
             Cause cause = stream.termination().cause();

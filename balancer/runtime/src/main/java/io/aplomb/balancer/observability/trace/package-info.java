@@ -1,6 +1,4 @@
-/**
- * Live traces of streams and checks, switched by the runtime socket (management guide 9.3 "trace").
- */
+/** Live tracing of streams and checks, controlled through the runtime socket (management guide 9.3, "trace"). */
 @NullMarked
 package io.aplomb.balancer.observability.trace;
 

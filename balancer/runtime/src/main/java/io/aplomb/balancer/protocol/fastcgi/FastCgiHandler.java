@@ -11,10 +11,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Speaks FastCGI for the next handler, which writes {@link FastCgiRequest}s and bodies and reads
- * responses of HTTP/1.1. On the connection's loop.
- */
+/** Channel handler that translates to and from FastCGI. The next handler writes {@link FastCgiRequest}s and bodies, and reads HTTP/1.1 responses. Confined to the connection's event loop. */
 public final class FastCgiHandler extends ChannelDuplexHandler {
 
     private static final String CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -28,12 +25,10 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
     private @Nullable RequestRecords request;
     private @Nullable ResponseText response;
 
-    /** The application has a request, and is not through with it. */
+    /** Whether the application is still processing a request. */
     private boolean busy;
 
-    /**
-     * @param errors takes the lines of the application's standard error
-     */
+    /** Creates a handler. @param errors receives the lines of the application's standard error */
     public FastCgiHandler(HeadLimits limits, Consumer<String> errors) {
         this.limits = limits;
 
@@ -48,7 +43,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
         if (message instanceof FastCgiRequest begun) {
             begin(ctx, begun);
         } else if (records == null) {
-            // What opens a connection, such as a PROXY header, is not for the application.
+            // A connection preamble, such as a PROXY header, is not wrapped in records.
             ChannelFuture _ = ctx.write(message, promise);
             return;
         } else {
@@ -77,7 +72,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
         response.begin(begun.method(), keeps);
         request.begin(begun);
         if (begun.awaitsLeave()) {
-            // The application cannot be asked whether it wants the body.
+            // FastCGI cannot ask the application whether it wants the body.
             answer(ctx, CONTINUE);
         }
     }
@@ -86,7 +81,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
         ChannelFuture _ = ctx.write(bytes, ctx.voidPromise());
     }
 
-    /** Answers for the application, once the next handler is through with what it does now. */
+    /** Responds on behalf of the application, after the next handler's current call has returned. */
     private void answer(ChannelHandlerContext ctx, String text) {
         ctx.executor()
                 .execute(
@@ -98,10 +93,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
 
     // ---- the response
 
-    /**
-     * Whether the length or the chunks of the present response were declared here, not by the
-     * application.
-     */
+    /** Returns whether this handler, rather than the application, added the current response's length or chunked framing. */
     public boolean hasAddedFraming() {
         return response != null && response.hasAddedFraming();
     }
@@ -140,7 +132,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
         }
     }
 
-    /** What is passed on may end the exchange, and begin another one on this connection. */
+    /** Forwards response data. This may end the exchange and start another on this connection. */
     private void passOn(ChannelHandlerContext ctx, ResponseText answer, boolean ended) {
         ByteBuf out = answer.next(ended);
         boolean over = answer.endsWithConnection();
@@ -148,7 +140,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
             ctx.fireChannelRead(out);
         }
         if (over) {
-            // A close would drop what waits for a slow client.
+            // Closing would drop data queued for a slow client.
             ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         }
     }

@@ -10,15 +10,7 @@ import io.aplomb.http.HttpMethod;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
-/**
- * A request as an application gets it. Its body follows, in the framing its client gave it.
- *
- * @param parameters encoded, all but the body's length; whoever gets the request has to release
- *     them
- * @param keeps whether the application is asked to leave the connection open
- * @param length of the body, used for {@link BodyKind#LENGTH} only
- * @param awaitsLeave whether the client sends the body only when it is told to go on
- */
+/** Request head for a FastCGI application. The body follows in the client's framing. @param parameters the encoded parameters except the body length; the receiver must release the buffer @param keeps whether to ask the application to keep the connection open @param length the body length, used for {@link BodyKind#LENGTH} only @param awaitsLeave whether the client waits for {@code 100 Continue} before sending the body */
 public record FastCgiRequest(
         ByteBuf parameters,
         HttpMethod method,
@@ -29,17 +21,12 @@ public record FastCgiRequest(
 
     private static final int USUAL_BYTES = 1_024;
 
-    /** Whether an application can be asked: a script must be found in the path. */
+    /** Returns whether the request can be sent to the application, which requires a valid script name in the path. */
     public static boolean isPossible(FastCgiApp app, HttpHead head) {
         return RequestParameters.suit(app, head);
     }
 
-    /**
-     * Makes one.
-     *
-     * @param head as another server would get it
-     * @param context in which the rules of the application are evaluated
-     */
+    /** Creates a request. @param head the head as it would be sent to an HTTP server @param context the context for evaluating the application's rules */
     public static FastCgiRequest of(
             FastCgiApp app, HttpHead head, SampleContext context, ByteBufAllocator allocator) {
         return new FastCgiRequest(

@@ -2,26 +2,21 @@ package io.aplomb.balancer.protocol.fastcgi;
 
 import io.netty.buffer.ByteBuf;
 
-/** What an application says. */
+/** Event decoded from the records of a FastCGI application. */
 sealed interface Piece {
 
-    /** A part of its answer; whoever gets it has to release it. */
+    /** Part of the response. The receiver must release the buffer. */
     record Output(ByteBuf data) implements Piece {}
 
-    /** Its answer is complete, though it may not be through yet. */
+    /** End of the response. The application may still be processing the request. */
     record OutputEnd() implements Piece {}
 
-    /** What it wrote to its standard error at once. */
+    /** The content of one standard error record. */
     record Errors(String text) implements Piece {}
 
-    /**
-     * It is through with the request.
-     *
-     * @param accepted false when it refused to do it: it has too much to do, or cannot do such a
-     *     thing
-     */
+    /** End of the request. @param accepted false if the application rejected the request as overloaded or unsupported */
     record End(boolean accepted) implements Piece {}
 
-    /** This is no FastCGI: nothing after it can be read. */
+    /** Invalid FastCGI data; nothing after it can be read. */
     record Malformed() implements Piece {}
 }

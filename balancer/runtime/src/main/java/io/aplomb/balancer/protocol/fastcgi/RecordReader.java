@@ -4,10 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the records of an application from a stream that arrives in pieces. Answers are passed on
- * as they come; other records are kept until they are whole, which is at most 64 KB.
- */
+/** Incremental decoder for the records of a FastCGI application. It returns response data as it arrives and buffers other records, of at most 64 KB, until they are complete. */
 final class RecordReader {
 
     private static final int END_BYTES = 8;
@@ -18,18 +15,13 @@ final class RecordReader {
     private int type;
     private int id;
 
-    /** Octets of the content still to come. */
+    /** Content bytes remaining in the current record. */
     private int left;
 
     private int padding;
     private byte[] kept = new byte[0];
 
-    /**
-     * Reads on.
-     *
-     * @param request whose answer is wanted; those to others are skipped, but for their errors
-     * @return null when all input is used up
-     */
+    /** Decodes the next event. @param request the current request id; records of other requests are skipped, except standard error @return null when the input is exhausted */
     @Nullable Piece next(ByteBuf in, int request) {
         while (in.isReadable()) {
             if (headerBytes < Records.HEADER_BYTES) {
@@ -54,7 +46,7 @@ final class RecordReader {
         return null;
     }
 
-    /** Whether the header is complete now. */
+    /** Reads header bytes and returns whether the header is complete. */
     private boolean readHeader(ByteBuf in) {
         int count = Math.min(in.readableBytes(), Records.HEADER_BYTES - headerBytes);
         in.readBytes(header, headerBytes, count);
@@ -107,7 +99,7 @@ final class RecordReader {
         return id == request ? new Piece.End(content[PROTOCOL_STATUS] == 0) : null;
     }
 
-    /** Skips the padding behind a content that is complete, then expects a header. */
+    /** Skips the padding after complete content, then expects the next header. */
     private void endContent(ByteBuf in) {
         if (left > 0 || headerBytes < Records.HEADER_BYTES) {
             return;

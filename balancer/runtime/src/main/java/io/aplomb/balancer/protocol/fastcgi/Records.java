@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Writes records and what stands in them: FastCGI specification, sections 3.3, 3.4 and 8. */
+/** Encoding of FastCGI records and name-value pairs (FastCGI specification, sections 3.3, 3.4 and 8). */
 final class Records {
 
     static final int VERSION = 1;
@@ -30,19 +30,19 @@ final class Records {
 
     private Records() {}
 
-    /** The header of a record, whose content is to follow without padding. */
+    /** Writes the header of a record without padding. */
     static void header(ByteBuf out, int type, int id, int contentBytes) {
         out.writeByte(VERSION).writeByte(type).writeShort(id).writeShort(contentBytes);
         out.writeShort(0);
     }
 
-    /** Opens a request; {@code keeps} asks the application to leave the connection open. */
+    /** Writes BEGIN_REQUEST. {@code keepAlive} asks the application to keep the connection open. */
     static void begin(ByteBuf out, int id, boolean keeps) {
         header(out, BEGIN_REQUEST, id, BEGIN_BYTES);
         out.writeShort(RESPONDER).writeByte(keeps ? KEEP_CONNECTION : 0).writeZero(5);
     }
 
-    /** Writes parameters, which may be longer than a record, and their end. */
+    /** Writes the parameters in as many records as needed, followed by the empty terminating record. */
     static void parameters(ByteBuf out, int id, ByteBuf pairs) {
         while (pairs.isReadable()) {
             int count = Math.min(pairs.readableBytes(), MOST_CONTENT_BYTES);
@@ -52,7 +52,7 @@ final class Records {
         header(out, PARAMS, id, 0);
     }
 
-    /** A name and its value, one char an octet. */
+    /** Writes a name-value pair in ISO 8859-1. */
     static void pair(ByteBuf out, String name, String value) {
         length(out, name.length());
         length(out, value.length());
@@ -60,7 +60,7 @@ final class Records {
         out.writeCharSequence(value, StandardCharsets.ISO_8859_1);
     }
 
-    /** Reads names and values, as far as they are whole. */
+    /** Reads name-value pairs up to the first truncated one. */
     static Map<String, String> pairs(ByteBuf in) {
         Map<String, String> pairs = new HashMap<>();
         while (in.isReadable()) {
@@ -76,7 +76,7 @@ final class Records {
         return pairs;
     }
 
-    /** One that is cut counts as longer than any record. */
+    /** Reads a length. A truncated length is returned as longer than any record. */
     private static int readLength(ByteBuf in) {
         if (in.isReadable() && in.getByte(in.readerIndex()) >= 0) {
             return in.readByte();

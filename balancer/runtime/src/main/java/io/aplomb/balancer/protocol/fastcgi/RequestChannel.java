@@ -7,10 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 
-/**
- * The records of one request on a {@link SharedConnection}, in the guise of a connection of its
- * own. On the socket's loop.
- */
+/** Virtual channel that presents one request of a {@link SharedConnection} as a separate connection. Confined to the socket's event loop. */
 final class RequestChannel extends VirtualChannel {
 
     private final SharedConnection connection;
@@ -27,22 +24,22 @@ final class RequestChannel extends VirtualChannel {
         this.number = number;
     }
 
-    /** The request id of its records. */
+    /** Returns the request id. */
     int number() {
         return number;
     }
 
-    /** Whether the application has heard of it. */
+    /** Returns whether any record has been sent to the application. */
     boolean hasBegun() {
         return begun;
     }
 
-    /** Before a close: the next flush passes everything on, even if the socket is full. */
+    /** Makes the next flush write everything even if the socket is not writable. Called before closing. */
     void stopWaiting() {
         waits = false;
     }
 
-    /** All or nothing: a flush ends with a whole record, a buffer need not. */
+    /** Writes all buffers or none, because only a flush is guaranteed to end on a record boundary. */
     @Override
     protected void doWrite(ChannelOutboundBuffer written) {
         Channel socket = parent();
@@ -57,7 +54,7 @@ final class RequestChannel extends VirtualChannel {
         }
         ChannelFuture _ = socket.writeAndFlush(records, socket.voidPromise());
         if (!written.isEmpty()) {
-            // Added while the socket was flushed, when Netty lets no second flush in.
+            // More was queued during the socket's flush, when Netty ignores a nested flush.
             eventLoop().execute(this::flush);
         }
     }

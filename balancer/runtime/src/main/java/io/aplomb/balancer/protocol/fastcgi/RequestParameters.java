@@ -17,18 +17,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an application is told of a request (RFC 3875 section 4.1, manual 10.2): its header fields,
- * the usual parameters, and those of the configuration, which come before the usual ones.
- */
+/** Builder of the FastCGI parameters of a request (RFC 3875 section 4.1, manual 10.2): the header fields, the default parameters, and the configured parameters, which override the defaults. */
 final class RequestParameters {
 
     static final String CONTENT_LENGTH = "CONTENT_LENGTH";
 
-    /**
-     * Fields between two hops, credentials, and one that old scripts take for a proxy's address.
-     * Who expects leave to send a body got it before the application is asked.
-     */
+    /** Fields withheld from the application: hop-by-hop fields, credentials, Proxy (which old scripts mistake for a proxy address) and Expect (which the proxy has already answered). */
     private static final Set<String> HIDDEN =
             Set.of(
                     "connection",
@@ -56,16 +50,12 @@ final class RequestParameters {
         this.context = context;
     }
 
-    /** Whether the request's path can name a script. */
+    /** Returns whether the request's path can name a script. */
     static boolean suit(FastCgiApp app, HttpHead head) {
         return ScriptName.of(app, pathOf(head.target())) != null;
     }
 
-    /**
-     * Writes all of them but CONTENT_LENGTH.
-     *
-     * @param context in which the rules of the application are evaluated
-     */
+    /** Writes all parameters except CONTENT_LENGTH. @param context the context for evaluating the application's rules */
     static void write(ByteBuf out, FastCgiApp app, HttpHead head, SampleContext context) {
         RequestParameters parameters = new RequestParameters(app, head, context);
         parameters.writeFields(out);
@@ -111,7 +101,7 @@ final class RequestParameters {
         return condition == null || condition.holds(context);
     }
 
-    /** Of two rules for one parameter the last one that applies counts, even if it is empty. */
+    /** Evaluates the parameter rules. The last matching rule for a parameter wins, even if its value is empty. */
     private void evaluateRules() {
         Map<String, Parameter> last = new LinkedHashMap<>();
         for (Rule<Parameter> rule : app.parameters()) {
@@ -170,7 +160,7 @@ final class RequestParameters {
         return address == null ? "" : address.toString();
     }
 
-    /** The path of a target, without query, scheme and host; empty where it has none. */
+    /** Returns the path of a target without scheme, host and query, or an empty string. */
     private static String pathOf(String target) {
         int query = target.indexOf('?');
         String whole = query < 0 ? target : target.substring(0, query);

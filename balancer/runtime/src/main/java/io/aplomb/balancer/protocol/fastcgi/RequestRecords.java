@@ -8,13 +8,10 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts one request after the other into records. An application has to know how long a body is
- * before it gets it (RFC 3875 section 4.1.2), so that one in chunks is kept until it is whole.
- */
+/** Encoder of successive requests into FastCGI records. The application needs the body length in advance (RFC 3875 section 4.1.2), so a chunked body is buffered until it is complete. */
 final class RequestRecords {
 
-    /** What may be kept of a body in chunks: enough for forms and calls of an API. */
+    /** Maximum size of a buffered chunked body; enough for forms and API calls. */
     static final int MOST_KEPT_BYTES = 1 << 20;
 
     private static final int FRAMES_BYTES = 64;
@@ -28,24 +25,22 @@ final class RequestRecords {
     private boolean shared;
     private boolean ended = true;
 
-    /**
-     * @param out takes what is to be sent, and the reference to it
-     */
+    /** Creates an encoder. @param out receives the buffers to send and takes ownership of them */
     RequestRecords(ByteBufAllocator allocator, Consumer<ByteBuf> out) {
         this.allocator = allocator;
         this.out = out;
     }
 
-    /** The one request that follows has this number on a connection which others use too. */
+    /** Sets the id of the single request that follows, on a multiplexed connection. */
     void share(int number) {
         id = number - 1;
         shared = true;
     }
 
-    /** Begins a request, which takes over the reference to its parameters. */
+    /** Starts a request and takes ownership of its parameters. */
     void begin(FastCgiRequest request) {
         release();
-        // Each has a number of its own: what is still said about a former one is known by it.
+        // A new id for each request lets the reader recognize late records of an earlier one.
         id = id % Records.MOST_CONTENT_BYTES + 1;
         ended = false;
         body.begin(request.body(), request.length(), Compliance.RELAXED);
@@ -58,16 +53,12 @@ final class RequestRecords {
         }
     }
 
-    /** The number of the request begun last. */
+    /** Returns the id of the current request. */
     int id() {
         return id;
     }
 
-    /**
-     * Sends a part of the body; the reference to it stays the caller's.
-     *
-     * @return false when the body has to be kept and is too long for that
-     */
+    /** Sends part of the body. The caller keeps ownership of the buffer. @return false if the body must be buffered and exceeds the limit */
     boolean pass(ByteBuf in) {
         if (ended) {
             return true;
@@ -88,7 +79,7 @@ final class RequestRecords {
         return true;
     }
 
-    /** Tells the application that nobody waits for its answer. */
+    /** Sends ABORT_REQUEST if the request has been sent, and discards the rest of it. */
     void abort() {
         if (waiting == null) {
             ByteBuf record = allocator.ioBuffer(Records.HEADER_BYTES);
@@ -98,7 +89,7 @@ final class RequestRecords {
         release();
     }
 
-    /** Forgets what is kept; nothing more of the request is sent. */
+    /** Releases buffered data. Nothing more of the request is sent. */
     void release() {
         if (waiting != null) {
             waiting.parameters().release();
@@ -139,7 +130,7 @@ final class RequestRecords {
         ended = true;
     }
 
-    /** Takes over the reference. */
+    /** Sends body data and takes ownership of the buffer. */
     private void send(ByteBuf data) {
         while (data.isReadable()) {
             int count = Math.min(data.readableBytes(), Records.MOST_CONTENT_BYTES);

@@ -16,14 +16,10 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts the answers of an application (RFC 3875 section 6) into the form of HTTP/1.1, one after the
- * other. Their first line is missing: a Status field tells the status, or a Location field alone
- * that it is a redirect.
- */
+/** Translator of successive CGI responses (RFC 3875 section 6) into HTTP/1.1. A CGI response has no status line: a Status field gives the status, and a Location field without it means a redirect. */
 final class ResponseText {
 
-    /** What no HTTP/1.1 response begins with: whoever reads it knows the answer for malformed. */
+    /** Text that is not a valid HTTP/1.1 response, so that the downstream parser reports a malformed response. */
     static final String MALFORMED = "malformed answer of a FastCGI application\r\n\r\n";
 
     private static final byte[] FIRST_LINE =
@@ -41,30 +37,28 @@ final class ResponseText {
     private boolean keeps;
     private @Nullable ByteBuf pending;
 
-    /** What is pending is a buffer of our own, to which more can be added. */
+    /** Whether the pending buffer was allocated here and can be appended to. */
     private boolean growing;
 
     private Form form = Form.HEAD;
 
-    /** Octets of the body still to come, for {@link Form#LENGTH}. */
+    /** Remaining body bytes, for {@link Form#LENGTH}. */
     private long left;
 
     private boolean endsWithConnection;
     private boolean addedFraming;
 
-    /** How far an answer is, and how its body is told to end. */
+    /** Progress of a response and the framing of its body. */
     private enum Form {
-        /** Its head is not complete. */
+        /** The head is incomplete. */
         HEAD,
-        /** Its length is known. */
+        /** The body length is known. */
         LENGTH,
-        /** In chunks made here. */
+        /** The translator encodes the body in chunks. */
         CHUNKS,
-        /**
-         * It brought a framing of its own, which may be wrong: its end is that of the connection.
-         */
+        /** The application supplied its own transfer coding, which may be wrong, so the connection closes after the body. */
         AS_IT_IS,
-        /** All of it was passed on, or is too little to go on with. */
+        /** The response has been forwarded completely, or is truncated. */
         DONE
     }
 
@@ -74,11 +68,7 @@ final class ResponseText {
         this.head = new HttpHead(limits);
     }
 
-    /**
-     * Begins an answer.
-     *
-     * @param keeps whether another one may follow on the connection
-     */
+    /** Starts a response. @param mayKeep whether another response may follow on the connection */
     void begin(HttpMethod requestMethod, boolean mayKeep) {
         release();
         method = requestMethod;
@@ -91,7 +81,7 @@ final class ResponseText {
         growing = true;
     }
 
-    /** Takes what has come, and the reference to it. */
+    /** Appends received data and takes ownership of the buffer. */
     void take(ByteBuf data) {
         if (form == Form.DONE) {
             data.release();
@@ -115,12 +105,12 @@ final class ResponseText {
         return own;
     }
 
-    /** Whether nothing more will be passed on. */
+    /** Returns whether the response has ended. */
     boolean isDone() {
         return form == Form.DONE;
     }
 
-    /** Whether only the connection's end tells that the answer is over, or that it is cut. */
+    /** Returns whether the connection must close to signal the end or truncation of the response. */
     boolean endsWithConnection() {
         return endsWithConnection;
     }
@@ -137,12 +127,7 @@ final class ResponseText {
         form = Form.DONE;
     }
 
-    /**
-     * What can be passed on of all that was taken.
-     *
-     * @param ended whether that was all
-     * @return null for nothing; {@link #MALFORMED} for an answer that is none
-     */
+    /** Returns the translation of the data received so far. @param ended whether the application's output is complete @return null if there is nothing to forward; {@link #MALFORMED} for an invalid response */
     @Nullable ByteBuf next(boolean ended) {
         ByteBuf in = pending == null ? Unpooled.EMPTY_BUFFER : pending;
         return switch (form) {
@@ -170,7 +155,7 @@ final class ResponseText {
         return body(in, ended, out);
     }
 
-    /** Reads the status; false for one that is no final status. */
+    /** Applies the Status field. Returns false unless it is a valid final status. */
     private boolean hasStatus() {
         String told = head.firstValue(STATUS).strip();
         int status = head.contains(FieldName.LOCATION) ? FOUND : OK;
@@ -212,9 +197,7 @@ final class ResponseText {
         }
     }
 
-    /**
-     * @param begun a buffer with the head, null when that was passed on before
-     */
+    /** Translates body data. @param begun a buffer holding the head, or null if the head was already forwarded */
     private @Nullable ByteBuf body(ByteBuf in, boolean ended, @Nullable ByteBuf begun) {
         int count = in.readableBytes();
         if (form == Form.LENGTH) {

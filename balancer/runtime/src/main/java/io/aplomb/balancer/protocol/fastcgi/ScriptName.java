@@ -7,22 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What of a path names a script, and what follows it (RFC 3875 sections 4.1.5 and 4.1.13, manual
- * 10.2).
- *
- * @param pathInfo empty for none
- */
+/** Script name and extra path of a request (RFC 3875 sections 4.1.5 and 4.1.13, manual 10.2). @param pathInfo the path after the script name, or empty */
 record ScriptName(String script, String pathInfo) {
 
     private static final int ESCAPE_LENGTH = 3;
 
-    /**
-     * Looks at a path without its query.
-     *
-     * @return null for a path that is none, is wrongly escaped, has a ".." segment, or has
-     *     characters that would hide what follows them
-     */
+    /** Splits a path that has no query. @return null if the path is empty, has an invalid escape or a ".." segment, or contains a character that would truncate it */
     static @Nullable ScriptName of(FastCgiApp app, String path) {
         String decoded = path.isEmpty() ? null : decode(path);
         Pattern pattern = app.pathInfo();
@@ -50,7 +40,7 @@ record ScriptName(String script, String pathInfo) {
         return ("/" + path + "/").contains("/../");
     }
 
-    /** Takes the escapes of RFC 3986 section 2.1 off; null where one is no escape. */
+    /** Percent-decodes a path (RFC 3986 section 2.1). Returns null for an invalid escape. */
     private static @Nullable String decode(String path) {
         if (path.indexOf('%') < 0) {
             return path;

@@ -13,11 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A connection that carries several requests at a time (FastCGI specification 3.3), after asking
- * the application how many if it is to (4.1). FastCGI has no flow control: while one client does
- * not take its response, all wait. On its loop.
- */
+/** FastCGI connection that multiplexes requests (specification section 3.3), optionally after querying the application's limits (section 4.1). FastCGI has no flow control, so one slow client stalls all requests. Confined to one event loop. */
 public final class SharedConnection extends ByteToMessageDecoder {
 
     private static final String MAX_REQS = "FCGI_MAX_REQS";
@@ -30,12 +26,12 @@ public final class SharedConnection extends ByteToMessageDecoder {
     private static final int LENGTH = 4;
     private static final int PADDING = 6;
 
-    /** Who hands it out. */
+    /** Callbacks to the pool that owns the connection. */
     public interface Owner {
-        /** It is known how many requests it takes. */
+        /** Called when the request limit is known. */
         void ready();
 
-        /** Nobody waits for a response any more. */
+        /** Called when the last open request has closed. */
         void idle();
     }
 
@@ -43,10 +39,10 @@ public final class SharedConnection extends ByteToMessageDecoder {
     private final FastCgiApp.Sharing sharing;
     private final Owner owner;
 
-    /** By id, until the application ends them: one that was aborted still takes its place. */
+    /** Requests by id, until the application ends them. An aborted request still counts toward the limit. */
     private final Map<Integer, RequestChannel> requests = new HashMap<>();
 
-    /** 0 until it is known. */
+    /** Maximum number of concurrent requests, or 0 until known. */
     private int maxRequests;
 
     private int lastId;
@@ -59,7 +55,7 @@ public final class SharedConnection extends ByteToMessageDecoder {
         this.owner = owner;
     }
 
-    /** It is connected, and in the socket's pipeline. */
+    /** Starts the connection, once it is established and this handler is in the socket's pipeline. */
     public void begin() {
         if (!sharing.asks()) {
             settle(Map.of());
@@ -73,12 +69,12 @@ public final class SharedConnection extends ByteToMessageDecoder {
         ChannelFuture _ = socket.writeAndFlush(record.writeBytes(names), socket.voidPromise());
     }
 
-    /** Whether it takes another request, which would not wait for a slow client from its start. */
+    /** Returns whether the connection can take another request and is not stalled by a slow client. */
     public boolean hasRoom() {
         return socket.isActive() && pausedCount == 0 && requests.size() < maxRequests;
     }
 
-    /** A channel for one request, to be spoken on by a {@link FastCgiHandler}. */
+    /** Opens a channel for one request, for use with a {@link FastCgiHandler}. */
     public Channel open() {
         Check.state(requests.size() < maxRequests, "room for a request");
         do {
@@ -129,7 +125,7 @@ public final class SharedConnection extends ByteToMessageDecoder {
         int type = record.getByte(TYPE);
         int id = record.getUnsignedShort(ID);
         if (id == 0 && maxRequests == 0) {
-            // Section 4.2: any other answer says that the question is unknown.
+            // Section 4.2: any other reply means that the application does not support the query.
             settle(
                     type == Records.GET_VALUES_RESULT
                             ? Records.pairs(
@@ -163,7 +159,7 @@ public final class SharedConnection extends ByteToMessageDecoder {
         owner.ready();
     }
 
-    /** The decoder's own would read on during a pause, for it has seen no message come out. */
+    /** Overrides the decoder's version, which would keep reading while paused because it sees no decoded message. */
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();

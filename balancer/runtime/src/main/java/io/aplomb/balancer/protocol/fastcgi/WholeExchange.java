@@ -10,7 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 
-/** One request and its answer for who wants them whole, as health checks do. For one thread. */
+/** One fully buffered FastCGI request and response, for health checks. Not thread-safe. */
 public final class WholeExchange implements AutoCloseable {
 
     private final UnpooledByteBufAllocator allocator = UnpooledByteBufAllocator.DEFAULT;
@@ -25,11 +25,7 @@ public final class WholeExchange implements AutoCloseable {
         record.release();
     }
 
-    /**
-     * The octets that ask an application.
-     *
-     * @param context in which its rules are evaluated
-     */
+    /** Encodes the request. @param context the context for evaluating the application's rules */
     public byte[] request(FastCgiApp app, HttpHead head, byte[] body, SampleContext context) {
         HttpMethod method = head.methodToken();
         ByteBuf parameters = FastCgiRequest.parameters(app, head, context, allocator);
@@ -40,7 +36,7 @@ public final class WholeExchange implements AutoCloseable {
         return bytes(sent);
     }
 
-    /** Takes what came from the application. */
+    /** Consumes bytes received from the application. */
     public void read(byte[] octets, int count) {
         ByteBuf in = Unpooled.copiedBuffer(octets, 0, count);
         Piece piece = reader.next(in, request.id());
@@ -54,12 +50,12 @@ public final class WholeExchange implements AutoCloseable {
         }
     }
 
-    /** Whether nothing more is to come. */
+    /** Returns whether the response has ended. */
     public boolean isOver() {
         return over;
     }
 
-    /** The answer as far as it came, as a response of HTTP/1.1. */
+    /** Returns the response received so far, in HTTP/1.1 format. */
     public byte[] answer() {
         ByteBuf text = response.next(true);
         if (text == null) {

@@ -1,13 +1,4 @@
-/**
- * FastCGI to servers (specification 1.0; RFC 3875 for what its parameters and answers mean). The
- * exchange that forwards a request writes a {@link
- * io.aplomb.balancer.protocol.fastcgi.FastCgiRequest} where other servers get the head of one, then
- * the body as its client framed it; it reads the octets of an HTTP/1.1 response.
- *
- * <p>A connection carries one request at a time. All but {@link
- * io.aplomb.balancer.protocol.fastcgi.FastCgiHandler} is without channels, clocks and threads; the
- * health checks use it too.
- */
+/** FastCGI client for backend servers (specification 1.0; RFC 3875 defines the parameters and responses). The forwarding exchange writes a {@link io.aplomb.balancer.protocol.fastcgi.FastCgiRequest} in place of a request head, then the body in the client's framing, and reads an HTTP/1.1 response. <p>Each channel carries one request at a time. The encoding and decoding behind {@link io.aplomb.balancer.protocol.fastcgi.FastCgiHandler} use no channels, clocks or threads, and the health checks share them. */
 @NullMarked
 package io.aplomb.balancer.protocol.fastcgi;
 

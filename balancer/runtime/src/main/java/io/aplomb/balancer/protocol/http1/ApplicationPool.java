@@ -23,10 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The FastCGI connections of one loop that requests may share: each request gets a place on one
- * that has room, or a new one.
- */
+/** Pool of the multiplexed FastCGI connections of one event loop. A request uses an existing connection with spare capacity, or opens a new one. */
 final class ApplicationPool {
 
     private record Key(ServerRuntime server, @Nullable String sharing) {}
@@ -42,13 +39,7 @@ final class ApplicationPool {
         return session.local(ApplicationPool.class, ApplicationPool::new);
     }
 
-    /**
-     * Has the handler told when it can write, or that it cannot; never that it can during this
-     * call.
-     *
-     * @param sharing what of the connection depends on the request
-     * @return whether a connection that was there already serves it
-     */
+    /** Assigns a connection and notifies the handler of success or failure. Success is never reported during this call. @param sharing the connection properties that depend on the request @return whether an existing connection was reused */
     boolean open(
             ServerRuntime server,
             @Nullable String sharing,
@@ -66,7 +57,7 @@ final class ApplicationPool {
         return false;
     }
 
-    /** One connection, from its dialling on. */
+    /** One pooled connection, from the start of connecting. */
     private final class Member extends ServerHandler
             implements SharedConnection.Owner, LoopPools.Multiplexed {
         private final Key key;
@@ -79,7 +70,7 @@ final class ApplicationPool {
                     }
                 };
 
-        /** For whom it was dialled, until that one is told. */
+        /** The handler that caused the connection to be opened, until it is notified. */
         private @Nullable ServerHandler first;
 
         private @Nullable ChannelHandlerContext context;
@@ -144,7 +135,7 @@ final class ApplicationPool {
                     });
         }
 
-        /** Returns whether it was idle. */
+        /** Removes the connection from the idle pool and returns whether it was there. */
         private boolean endIdleness() {
             boolean was = key.server().pools().multiplexed().remove(this);
             if (was) {

@@ -18,10 +18,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The beginning of a request's body while a rule waits for it: it stays unread in the client's
- * input, and is looked at through a copy.
- */
+/** Wait for the start of a request body that a rule needs. The body stays unread in the client's input buffer, and rules inspect a copy. */
 final class BodyWait {
 
     private static final byte[] CONTINUE =
@@ -36,10 +33,7 @@ final class BodyWait {
         this.limitBytes = limitBytes;
     }
 
-    /**
-     * Whether rules and balancing are to see the body: {@code option http-buffer-request} of the
-     * frontend, or of the backend once it is chosen, or its {@code balance url_param check_post}.
-     */
+    /** Returns whether the body must be buffered before rules and load balancing. That is the case with {@code option http-buffer-request} in the frontend or the chosen backend, or with the backend's {@code balance url_param check_post}. */
     static boolean precedesRules(Stream stream, boolean inBackend) {
         if (!inBackend) {
             return stream.frontendConfig().http().bufferRequest();
@@ -54,10 +48,7 @@ final class BodyWait {
                         && by.checkPost());
     }
 
-    /**
-     * Has the client go on: one that waits for leave to send its body gets it from the proxy, and
-     * the server is not asked (RFC 9110 section 10.1.1).
-     */
+    /** Starts the wait. The proxy answers {@code Expect: 100-continue} itself and does not forward the field (RFC 9110 section 10.1.1). */
     void begin(ClientConnection client, HttpHead request, StreamFigures figures, long wantedBytes) {
         atLeastBytes = wantedBytes;
         boolean asks = request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
@@ -73,7 +64,7 @@ final class BodyWait {
         return atLeastBytes;
     }
 
-    /** Whether all of it, the wanted part of it, or a whole buffer has come. */
+    /** Returns whether the whole body, the required number of bytes, or a full buffer has arrived. */
     boolean isEnough(
             ClientConnection client, RequestUpload upload, HttpHead request, long wantedBytes) {
         if (!upload.hasBody() || isFull(client, request)) {
@@ -83,12 +74,12 @@ final class BodyWait {
         return payload.complete() || (wantedBytes > 0 && payload.length() >= wantedBytes);
     }
 
-    /** Head and body share a buffer, less its reserve for rewriting. */
+    /** Returns whether the head and body fill one buffer, minus the rewrite reserve. */
     private boolean isFull(ClientConnection client, HttpHead request) {
         return client.bufferedBytes() + request.encodedBytes() >= limitBytes;
     }
 
-    /** The payload that has come, without its framing. */
+    /** Returns the payload received so far, without framing. */
     Payload payload(ClientConnection client, RequestUpload upload, HttpHead request) {
         if (!upload.hasBody()) {
             return new CopiedPayload(new byte[0], true, 0);

@@ -17,10 +17,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends one response from a cache as fast as the client takes it. Like a server's it passes the
- * response rules and the compression.
- */
+/** Sender of one cached response, paced by the client. Response rules and compression apply as they do to a server's response. */
 final class CachedDownload {
 
     private final Exchange exchange;
@@ -61,7 +58,7 @@ final class CachedDownload {
         pump();
     }
 
-    /** Sends what the client takes now. */
+    /** Sends data while the client's channel is writable. */
     void pump() {
         if (pumping) {
             return;
@@ -84,7 +81,7 @@ final class CachedDownload {
         exchange.responseDone(false, clientKeeps);
     }
 
-    /** The exchange is over, whatever came of it. */
+    /** Releases resources when the exchange ends, successfully or not. */
     void release() {
         if (compression != null) {
             compression.close();
@@ -133,7 +130,7 @@ final class CachedDownload {
         }
     }
 
-    /** Handlers on the way may append to what they are given. */
+    /** Copies a segment, because downstream handlers may append to the buffers they receive. */
     private ByteBuf copy(ByteBuf segment) {
         return exchange.session()
                 .loop()

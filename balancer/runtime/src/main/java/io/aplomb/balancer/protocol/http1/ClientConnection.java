@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection: reads one request after the other and has its {@link Exchange} answer it.
+ * Handler of a client's HTTP/1 connection. Reads requests in sequence and passes each to an {@link Exchange}. Confined to one event loop.
  *
  * <pre>
  *  IDLE --first byte--> HEAD --head complete--> EXCHANGE --answered--> IDLE
@@ -48,24 +48,24 @@ import org.jspecify.annotations.Nullable;
  *    +--------------------+--------> CLOSING <-----+
  * </pre>
  *
- * <p>While an exchange runs, what the client sends beyond its request waits in {@link #input}, at
- * most about one buffer; then reading pauses.
+ * <p>During an exchange, bytes that follow the request accumulate in {@link #input}. Reading pauses
+ * at about one buffer.
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter implements LiveSession {
 
-    /** How long a closing connection is read from, so that a reset does not destroy the answer. */
+    /** How long a closing connection is drained, so that a TCP reset does not destroy the response. */
     private static final long LINGER_MS = 1_000;
 
     private enum Phase {
-        /** Nothing of a request has come. */
+        /** No byte of a request has arrived. */
         IDLE,
-        /** Some of a request's head has come. */
+        /** Part of a request head has arrived. */
         HEAD,
         /** A request is being answered. */
         EXCHANGE,
-        /** The last answer is on its way out; input is thrown away. */
+        /** The last response is being sent; input is discarded. */
         CLOSING,
-        /** Over. */
+        /** The connection is closed. */
         CLOSED
     }
 
@@ -91,10 +91,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private int requests;
     private boolean leaving;
 
-    /** What the client had not taken of the last answer when its time was last over. */
+    /** Unsent bytes of the last response at the previous timeout. */
     private long untakenBytes;
 
-    /** The handshakes before HTTP are over. */
+    /** Whether the handshakes that precede HTTP are complete. */
     private boolean greeted;
 
     private @Nullable MinimumRate minimumRate;
@@ -102,22 +102,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private final Multiplexing http2;
 
-    /** The connection whose HTTP/2 streams this serves; null when it is its own. */
+    /** The HTTP/2 connection whose streams this handler serves, or null for HTTP/1. */
     private final @Nullable Stream carrier;
 
-    /**
-     * @param entrance where the connection was accepted; its place there is taken
-     * @param http2 gets the connection if the client speaks HTTP/2
-     */
+    /** Creates the handler of an accepted connection. @param entrance the entry point at which the connection holds a slot @param http2 takes over the connection if the client uses HTTP/2 */
     public ClientConnection(Entrance entrance, Multiplexing http2) {
         this(entrance, http2, null, new ClientSession(entrance.session().world()));
     }
 
-    /**
-     * Serves streams of HTTP/2 one after the other, each in the form of an HTTP/1.1 exchange.
-     *
-     * @param carrier the connection's facts; it outlives the stream
-     */
+    /** Creates a handler that serves HTTP/2 streams in sequence, each as an HTTP/1.1 exchange. @param carrier the state of the HTTP/2 connection, which outlives the stream */
     public static ClientConnection ofStream(Entrance entrance, Stream carrier) {
         ClientSession own = new ClientSession(entrance.session().world());
         return new ClientConnection(entrance, Multiplexing.NEVER, carrier, own);
@@ -156,7 +149,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         configure(entrance);
     }
 
-    /** Makes all that depends on the configuration. */
+    /** Initializes everything that depends on the configuration. */
     private void configure(Entrance entrance) {
         HeadLimits limits = entrance.session().headLimits();
         this.entrance = entrance;
@@ -276,7 +269,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         gone();
     }
 
-    /** Tells about a connection that ends before its handshakes do. */
+    /** Reports a connection that ends during its handshakes. */
     private void handshakeFailed(Arrival.Ending ending) {
         if (!greeted && phase == Phase.IDLE && output != null) {
             Arrival.failed(context(), entrance, stream(), ending);
@@ -304,7 +297,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** A client that has finished sending still gets the end of its last answer. */
+    /** Closes after the last response is sent, since a half-closed client can still read it. */
     private void closeWhenTaken() {
         if (requests > 0 && pendingBytes() > 0) {
             closeAfterFlush();
@@ -313,7 +306,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** The connection is broken in both directions. */
+    /** Handles a connection that is broken in both directions. */
     private void gone() {
         inputEnded = true;
         switch (phase) {
@@ -362,7 +355,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return false;
         }
         if (requests > 0 && !isWritable()) {
-            // Or a client that pipelines and does not read would have all its answers kept.
+            // Otherwise responses would pile up for a client that pipelines and does not read.
             pauseReading();
             return false;
         }
@@ -379,9 +372,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return true;
     }
 
-    /**
-     * A reload has happened since the last request: this one is answered by the new configuration.
-     */
+    /** Switches to the newest configuration if a reload has happened since the last request. */
     private void takeNewestConfiguration() {
         Entrance newest = entrance.newest();
         if (newest != entrance) {
@@ -449,7 +440,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         http2.takeOver(former, entrance, loan.takeStream(), read);
     }
 
-    /** The exchange is over and logged. */
+    /** Called when the exchange has ended and been logged. */
     void exchangeDone(boolean keep) {
         if (phase == Phase.CLOSED) {
             return;
@@ -484,7 +475,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return entrance.frontend().config().timeouts();
     }
 
-    /** Before the first byte of a request. */
+    /** Arms the timeout for the first byte of a request. */
     private void armForRequest() {
         Timeouts timeouts = timeouts();
         long requestMs =
@@ -493,7 +484,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         loop.armIn(deadline, kept ? timeouts.httpKeepAliveMs() : requestMs);
     }
 
-    /** The client has to do something within {@code timeout client}, or a tunnel's. */
+    /** Arms the client's inactivity timeout ({@code timeout client} or {@code timeout tunnel}). */
     void arm(long durationMs) {
         loop.armIn(deadline, durationMs);
     }
@@ -502,7 +493,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         loop.disarm(deadline);
     }
 
-    /** Sets the rate that the client has to keep for this request, null for none. */
+    /** Sets the minimum transfer rate for this request; null disables it. */
     void requireRate(HttpAction.@Nullable SetMinRate rate) {
         if (rate != null && minimumRate == null) {
             minimumRate = new MinimumRate(loop, this);
@@ -513,7 +504,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Whether nothing but the client keeps the request's body from going on. */
+    /** Returns whether the request body is waiting only for the client. */
     boolean owesBody() {
         return reading && phase == Phase.EXCHANGE && exchange().awaitsBody();
     }
@@ -522,7 +513,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         exchange().clientTimedOut();
     }
 
-    /** The reset frees what the kernel holds for it. */
+    /** Resets the connection, which frees the data that the kernel has queued for it. */
     void readsTooSlowly() {
         Connections.resetOnClose(channel());
         exchange().clientTimedOut();
@@ -535,7 +526,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                         ? pendingBytes()
                         : 0;
         if (pending > 0 && pending != untakenBytes) {
-            // Not idle yet: for the end of an answer it has "timeout client", as for the rest.
+            // Not idle yet: "timeout client" also applies to the end of a response.
             untakenBytes = pending;
             loop.armIn(deadline, Math.max(LINGER_MS, timeouts().clientMs()));
             return;
@@ -571,7 +562,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return entrance;
     }
 
-    /** Whether the present request has to be its last. */
+    /** Returns whether the connection must close after the current request. */
     boolean isUnwanted() {
         return leaving || entrance.isClosed();
     }
@@ -623,7 +614,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return channel().isWritable();
     }
 
-    /** Bytes handed over and not yet taken by the kernel. */
+    /** Returns the number of bytes written but not yet accepted by the kernel. */
     long pendingBytes() {
         return output().unsentBytes();
     }
@@ -643,7 +634,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         output().flushSoon(loop);
     }
 
-    /** Says that nothing more comes, after what was written; the client may go on sending. */
+    /** Shuts down the output after pending writes. The client may continue sending. */
     void finishSending() {
         afterFlush(EndOfOutput::send);
     }
@@ -653,12 +644,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         last.addListener(_ -> action.accept(last.channel()));
     }
 
-    // ---- the end
+    // ---- closing
 
-    /**
-     * Closes when all is written. Where the client may still be sending, it is read from for a
-     * while: closing with unread input would make the kernel send a reset.
-     */
+    /** Closes after pending writes. If the client may still be sending, drains its input for a while, because closing with unread input makes the kernel send a reset. */
     private void closeAfterFlush() {
         boolean maySend = !inputEnded && (bufferedBytes() > 0 || !loan.isThrough());
         dropInput();
@@ -687,7 +675,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void endWhenIdle() {
         leaving = true;
-        // A client does not send its first request again, and that may be on its way.
+        // The first request may already be in flight, and a client would not retry it.
         if (phase == Phase.IDLE
                 && requests > 0
                 && !entrance.frontend().config().http().idleCloseOnResponse()) {
@@ -738,7 +726,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Closes at once; what the kernel does not take is lost. */
+    /** Closes immediately, discarding data that the kernel does not accept. */
     void abort() {
         if (phase == Phase.CLOSED) {
             return;
@@ -755,12 +743,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Closes after what was written, though it is not all: the framing tells the client. */
+    /** Closes after writing a truncated response, whose framing reveals the truncation to the client. */
     void closeCut() {
         closeAfterFlush();
     }
 
-    /** Ends with a reset, as for a message cut short that a normal end would make look whole. */
+    /** Closes with a reset, for a truncated message that a normal close would make look complete. */
     void reset() {
         if (phase != Phase.CLOSED) {
             Connections.resetOnClose(channel());
@@ -768,7 +756,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
     }
 
-    /** Ends a stream of HTTP/2 whose request is malformed. */
+    /** Resets an HTTP/2 stream whose request is malformed. */
     void resetMalformed() {
         phase = Phase.CLOSING;
         ChannelFuture _ = context().write(EndOfOutput.MALFORMED);

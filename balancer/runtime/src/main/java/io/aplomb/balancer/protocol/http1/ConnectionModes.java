@@ -3,21 +3,18 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.model.HttpSettings.ConnectionMode;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/**
- * How long the configuration lets connections live: the frontend decides for clients, the stricter
- * of frontend and backend for servers (manual 4, {@code option http-keep-alive} and its kin).
- */
+/** Keep-alive policy. The frontend decides for client connections, and the stricter of frontend and backend for server connections (manual 4, {@code option http-keep-alive} and related options). */
 final class ConnectionModes {
 
     private ConnectionModes() {}
 
-    /** Whether the server's connection may stay open after an exchange. */
+    /** Returns whether the server connection may stay open after an exchange. */
     static boolean keepServers(Stream stream) {
         return ofFrontend(stream) == ConnectionMode.KEEP_ALIVE
                 && ofBackend(stream) == ConnectionMode.KEEP_ALIVE;
     }
 
-    /** Whether the client's connection may stay open after an exchange. */
+    /** Returns whether the client connection may stay open after an exchange. */
     static boolean keepClients(Stream stream) {
         return ofFrontend(stream) != ConnectionMode.CLOSE;
     }

@@ -1,9 +1,6 @@
 package io.aplomb.balancer.protocol.http1;
 
-/**
- * How many connections to a server a loop needs: the most that were in use at a time. The estimate
- * rises at once, and falls half the way at each purge (manual 5.2 "pool-purge-delay"). Pure.
- */
+/** Estimate of how many connections to a server one loop needs, based on peak concurrent use. It rises immediately, and falls halfway to the recent peak at each purge (manual 5.2 "pool-purge-delay"). Not thread-safe. */
 final class ConnectionNeed {
 
     private int used;
@@ -20,7 +17,7 @@ final class ConnectionNeed {
         used--;
     }
 
-    /** Most in use at a time since the last purge. */
+    /** Returns the peak concurrent use since the last purge. */
     int peak() {
         return peak;
     }
@@ -29,12 +26,12 @@ final class ConnectionNeed {
         return estimate;
     }
 
-    /** How many of so many idle connections are not needed; negative where some lack. */
+    /** Returns how many of the idle connections are not needed; negative if there are too few. */
     int surplus(int idle) {
         return used + idle - estimate;
     }
 
-    /** Begins a new period; returns how many of the idle ones are to be closed. */
+    /** Starts a new period and returns how many idle connections to close. */
     int purge(int idle) {
         int surplus = surplus(idle);
         estimate = (estimate + peak) / 2;

@@ -6,35 +6,25 @@ import io.aplomb.balancer.routing.rules.TcpVerdict;
 import io.aplomb.balancer.routing.stream.RulePause;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/**
- * The {@code tcp-request content} and {@code tcp-response content} rules of a proxy in HTTP mode:
- * they run before the HTTP rules (manual 4.2). Those of the request see it parsed, and wait only
- * for its body. Those of the response see it only with {@code tcp-response inspect-delay}: without,
- * HAProxy decides before the response is there.
- */
+/** Evaluation of the {@code tcp-request content} and {@code tcp-response content} rules in HTTP mode, where they precede the HTTP rules (manual 4.2). Request rules see the parsed request and wait only for its body. Response rules see the response only with {@code tcp-response inspect-delay}; without it, HAProxy evaluates them before the response arrives. */
 final class ContentRules {
 
     private ContentRules() {}
 
-    /** What becomes of the request. */
+    /** Result of the content rules. */
     enum Outcome {
         PASS,
-        /**
-         * A rule waits; for a request, see {@link
-         * io.aplomb.balancer.routing.stream.RuleState#pause}.
-         */
+        /** A rule is waiting; for a request, see {@link io.aplomb.balancer.routing.stream.RuleState#pause}. */
         PAUSE,
-        /** Close without an answer. */
+        /** Close without a response. */
         CLOSE,
         /** The server's side was closed before a response was seen. */
         NO_RESPONSE,
-        /** Forget the connection without telling the client. */
+        /** Drop the connection without notifying the client. */
         DROP
     }
 
-    /**
-     * @param patienceMs how long a rule may still wait for more of the body
-     */
+    /** Runs the request rules. @param patienceMs how much longer a rule may wait for more of the body */
     static Outcome onRequest(Proxy proxy, Stream stream, long patienceMs) {
         stream.inputFinal(patienceMs <= 0);
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
@@ -58,14 +48,12 @@ final class ContentRules {
         };
     }
 
-    /** Whether the rules of the response can read it. */
+    /** Returns whether the response rules can inspect the response. */
     static boolean readResponses(Stream stream) {
         return stream.backendConfig().rules().responseInspectDelayMs() > 0;
     }
 
-    /**
-     * @param mayWait more of the body may come, and there is time for it
-     */
+    /** Runs the response rules. @param mayWait whether more of the body may arrive and the inspect delay has not expired */
     static Outcome onResponse(Stream stream, boolean mayWait) {
         Proxy proxy = stream.backendConfig();
         if (proxy.rules().tcpResponseContent().isEmpty()) {
@@ -87,7 +75,7 @@ final class ContentRules {
                     Outcome.PASS;
             case REJECT -> Outcome.CLOSE;
             case SILENT_DROP -> Outcome.DROP;
-            // A response that is there already passes all the same.
+            // A response that has already arrived is still forwarded.
             case CLOSE -> readResponses(stream) ? Outcome.PASS : Outcome.NO_RESPONSE;
         };
     }

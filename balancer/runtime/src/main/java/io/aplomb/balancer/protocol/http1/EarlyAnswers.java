@@ -7,12 +7,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/** Sends the 103 responses that request rules have made (RFC 8297). */
+/** Sender of the 103 Early Hints responses that request rules produce (RFC 8297). */
 final class EarlyAnswers {
 
     private EarlyAnswers() {}
 
-    /** At once, as they are of use only before the response; a client of HTTP/1.0 knows none. */
+    /** Sends pending hints immediately, since they are useful only before the response. HTTP/1.0 clients get none. */
     static void send(Exchange exchange, Stream stream) {
         String hints = stream.ruleState().earlyHints().take();
         HttpHead request = stream.requestHead();

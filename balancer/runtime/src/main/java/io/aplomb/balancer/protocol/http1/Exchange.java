@@ -38,8 +38,9 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its response: rules, server, forwarding in both directions, log. Reused for
- * requests of any client of its loop and configuration: see {@link SpareExchanges}.
+ * State machine for one request and its response: rules, server selection, forwarding in both
+ * directions, and logging. Reused by any client of the same loop and configuration (see {@link
+ * SpareExchanges}). Confined to one event loop.
  *
  * <pre>
  *  IDLE -> RULES <-> WAITING_FOR_BODY, PAUSED
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange implements Dispatch.Owner {
 
-    /** What a client is told whose session is shut down while it waits for the server. */
+    /** Status for a session that is shut down while waiting for the server. */
     private static final int BAD_GATEWAY = 502;
 
     private final SessionContext session;
@@ -76,8 +77,8 @@ final class Exchange implements Dispatch.Owner {
                 }
             };
 
-    /** Whom it serves, or has served last. */
-    @SuppressWarnings("NullAway.Init") // nothing happens to it before it is lent
+    /** The current or most recent client. */
+    @SuppressWarnings("NullAway.Init") // set by lendTo before any use
     private ClientConnection client;
 
     private ExchangeState state = ExchangeState.IDLE;
@@ -86,7 +87,7 @@ final class Exchange implements Dispatch.Owner {
     private boolean firstOnConnection;
     private boolean unreadBodyLeft;
 
-    /** The request's head is in the server's form. */
+    /** Whether the request head has been rewritten for the server. */
     private boolean headPrepared;
 
     Exchange(SessionContext session, Stream stream) {
@@ -105,14 +106,15 @@ final class Exchange implements Dispatch.Owner {
         this.ruleWait = new RuleWait(session, stream, this::continueAfterPause);
     }
 
-    /** Between two requests: the next one is this client's. */
+    /** Assigns this idle exchange to a client for its next request. */
     void lendTo(ClientConnection borrower) {
         client = borrower;
-        // A request that is refused at its head begins no body, and would count the last one's.
+        // A request rejected at its head starts no body and would otherwise count the previous
+        // one.
         upload.begin(BodyKind.NONE, 0, Compliance.STRICT);
     }
 
-    /** Whether nothing is left of its last request that another client could meet. */
+    /** Returns whether no state of the last request remains, so that another client can use it. */
     boolean isClean() {
         return state == ExchangeState.IDLE && upload.isFinished();
     }
@@ -155,7 +157,7 @@ final class Exchange implements Dispatch.Owner {
 
     // ---- the request
 
-    /** Its head is complete, and its upload has begun. */
+    /** Starts the exchange once the request head is complete and the upload is initialized. */
     void begin(boolean first) {
         firstOnConnection = first;
         unreadBodyLeft = false;
@@ -182,9 +184,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /**
-     * Ends the exchange where the response's content rules want it; false where they let it pass.
-     */
+    /** Ends the exchange if the response content rules demand it. Returns false if they do not. */
     boolean endedBy(ContentRules.Outcome outcome) {
         switch (outcome) {
             case PASS, PAUSE -> {
@@ -237,7 +237,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** The rules saw to it that the page's form has come. */
+    /** Serves the statistics page. The rules have already waited for any form body. */
     private void statistics(Proxy proxy) {
         upload.discard(client);
         page(session.services().statistics(proxy, stream, mayKeepClient()));
@@ -287,9 +287,9 @@ final class Exchange implements Dispatch.Owner {
         client.reset();
     }
 
-    // ---- the proxy's own answers
+    // ---- locally generated responses
 
-    /** Whether the client's connection may stay open after an answer of the proxy's own. */
+    /** Returns whether the client connection may stay open after a locally generated response. */
     private boolean mayKeepClient() {
         return clientWantsKeep() && upload.isFinished();
     }
@@ -301,7 +301,7 @@ final class Exchange implements Dispatch.Owner {
                 && !client.isUnwanted();
     }
 
-    /** Ends the exchange with an error answer, or none if a part of a response went out already. */
+    /** Ends the exchange with an error response, or aborts it if a response has already started. */
     void answer(ErrorKind kind) {
         if (state == ExchangeState.FORWARDING) {
             abandon(kind);
@@ -311,7 +311,7 @@ final class Exchange implements Dispatch.Owner {
         reply(kind.answer(stream, stream.requestHead() != null && mayKeepClient()));
     }
 
-    /** A body that has come whole is passed over, and stays readable for the answer. */
+    /** Replies as a verdict demands. The buffered body is discarded, but the reply can still read it. */
     private void reply(Verdict verdict) {
         if (!upload.isFinished()) {
             stream.requestBody(stream.requestBody());
@@ -335,7 +335,7 @@ final class Exchange implements Dispatch.Owner {
         finish(!reply.close());
     }
 
-    /** Something is wrong when the client has a part of a response: it must see that it is cut. */
+    /** Aborts a partly sent response in a way that lets the client detect the truncation. */
     private void abandon(ErrorKind kind) {
         kind.record(stream);
         releaseServer(false);
@@ -348,7 +348,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** Whether the client may be sending what nobody will read: a body, or further requests. */
+    /** Returns whether the client may still be sending an unread body or further requests. */
     boolean clientMayStillSend() {
         HttpHead head = stream.requestHead();
         return unreadBodyLeft || head == null || head.isPersistent();
@@ -356,7 +356,7 @@ final class Exchange implements Dispatch.Owner {
 
     // ---- client events
 
-    /** The client sent something while the exchange runs. */
+    /** Handles client data received during the exchange. */
     void clientRead() {
         switch (state) {
             case WAITING_FOR_BODY -> {
@@ -390,7 +390,7 @@ final class Exchange implements Dispatch.Owner {
         }
         if (!upload.pump(client, server())) {
             answer(upload.failure());
-            // The server's connection brought us here, so no read of the client's will flush.
+            // A server event triggered this call, so no client read completion will flush.
             client.flush();
             return;
         }
@@ -402,7 +402,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** The client will send no more, but may still read. */
+    /** Handles the end of the client's input. The client may still be reading. */
     void clientEnded() {
         switch (state) {
             case WAITING_FOR_BODY -> {
@@ -437,13 +437,13 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** A tunnel's client has finished: its last bytes first, then the news. */
+    /** Forwards the last bytes from a tunnel's client, then shuts down the output to the server. */
     private void endTunnelInput() {
         pumpUpload();
         server().finishSending();
     }
 
-    /** The client's connection broke. */
+    /** Handles a broken client connection. */
     void clientGone() {
         endGone(state.brokenByClient(dispatch, stream));
     }
@@ -458,7 +458,7 @@ final class Exchange implements Dispatch.Owner {
         client.abort();
     }
 
-    /** An administrator or the server's state ends it; the client is told if that still can be. */
+    /** Ends the exchange on an operator command or a server state change, with an error response if still possible. */
     void shutDown(ErrorKind reason) {
         switch (state) {
             case IDLE -> {}
@@ -482,7 +482,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** The program ends: nothing more is said to anybody. */
+    /** Aborts the exchange without a response, at process shutdown. */
     void cut() {
         endGone(ErrorKind.KILLED);
     }
@@ -494,7 +494,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** Whether a server waits for more of the body. */
+    /** Returns whether the server is waiting for more of the request body. */
     boolean awaitsBody() {
         return (state == ExchangeState.AWAITING_RESPONSE || download.isEarly())
                 && !upload.isFinished();
@@ -608,9 +608,9 @@ final class Exchange implements Dispatch.Owner {
         download.serverEnded();
     }
 
-    // ---- what the download reports
+    // ---- callbacks from the download
 
-    /** The response's head goes out now. */
+    /** Called just before the response head is sent. */
     void responseBegins() {
         state = ExchangeState.FORWARDING;
         upload.stopRecording();
@@ -620,7 +620,7 @@ final class Exchange implements Dispatch.Owner {
         return clientWantsKeep() && (upload.isFinished() || download.mayOutlast(request()));
     }
 
-    /** 101, or 2xx to CONNECT: from now on bytes pass as they are. */
+    /** Switches to forwarding raw bytes, after a 101 or a 2xx response to CONNECT. */
     void becomeTunnel() {
         SplicedTunnel.start(this, lease, stream);
         upload.begin(BodyKind.TUNNEL, 0, Compliance.STRICT);
@@ -635,17 +635,13 @@ final class Exchange implements Dispatch.Owner {
         client.write(bytes);
     }
 
-    /**
-     * No response came, or one that {@code retry-on} names: tries again if that is allowed.
-     *
-     * @param responseBytesSeen whether the server had begun to answer
-     */
+    /** Retries, if allowed, after a missing response or one that {@code retry-on} lists. @param responseBytesSeen whether the server had started to respond */
     boolean retry(RetryCondition condition, boolean responseBytesSeen) {
         SecondTry way =
                 upload.isReplayable()
                         ? SecondTry.of(stream, lease, condition, responseBytesSeen)
                         : SecondTry.NONE;
-        // A server that waits in vain for the rest of a body is not to blame.
+        // Do not count an error against a server that was still waiting for the rest of the body.
         if (way != SecondTry.DIAL_AGAIN && upload.isFinished()) {
             dispatch.unanswered();
         }
@@ -662,14 +658,12 @@ final class Exchange implements Dispatch.Owner {
         return way.begin(dispatch, stream, leave);
     }
 
-    /**
-     * Whether a request on a reused connection found it dead, so that the client had better retry.
-     */
+    /** Returns whether the request may have raced with the close of a reused server connection, in which case the client should retry. */
     boolean lostRace() {
         return lease.isReused() && !firstOnConnection && request().majorVersion() == 1;
     }
 
-    /** Ends without an answer: on a kept-alive connection the client then retries by itself. */
+    /** Ends without a response, which makes a client on a keep-alive connection retry. */
     void closeSilently(ErrorKind kind) {
         kind.record(stream);
         releaseServer(false);
@@ -677,13 +671,13 @@ final class Exchange implements Dispatch.Owner {
         finish(false);
     }
 
-    /** A verdict on the response throws it away. */
+    /** Discards the server's response and applies the verdict instead. */
     void replaceResponse(Verdict verdict, boolean serverMayStay) {
         releaseServer(serverMayStay && upload.isFinished() && ConnectionModes.keepServers(stream));
         apply(verdict);
     }
 
-    /** The response is complete. */
+    /** Called when the response is complete. */
     void responseDone(boolean serverMayStay, boolean clientMayStay) {
         boolean uploaded = upload.isFinished();
         unreadBodyLeft = !uploaded;
@@ -705,7 +699,7 @@ final class Exchange implements Dispatch.Owner {
         client.exchangeDone(keepClient);
     }
 
-    /** It is over and logged; the client's connection is as it was. */
+    /** Resets and logs the exchange, leaving the client connection untouched. */
     void finishLog() {
         state = ExchangeState.IDLE;
         loop.disarm(deadline);
@@ -722,18 +716,18 @@ final class Exchange implements Dispatch.Owner {
         accounts.countAnswer(stream);
         stream.countFrontend(Counter.ENDED_REQUESTS);
         rules.end();
-        // After leaving the backend: as in HAProxy, a line counts the others, not itself.
+        // After leaving the backend: as in HAProxy, the logged counts exclude this request.
         session.services().log(stream);
     }
 
-    // ---- what is shown of it
+    // ---- introspection
 
-    /** The number of the request, -1 when there is none. */
+    /** Returns the request number, or -1 if idle. */
     long number() {
         return state == ExchangeState.IDLE ? -1 : stream.figures().requestCounter();
     }
 
-    /** How far it is; null when there is nothing to show. */
+    /** Returns a snapshot of the exchange, or null if idle. */
     @Nullable SessionView view(SessionView.Side clientSide) {
         return state == ExchangeState.IDLE
                 ? null
@@ -781,7 +775,7 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** The client connection ends; an exchange under way was ended before. */
+    /** Releases resources when the client connection closes. Any active exchange has already been ended. */
     void dispose() {
         loop.forget(deadline);
         ruleWait.close();

@@ -5,23 +5,20 @@ import io.aplomb.balancer.routing.stream.ClientSession;
 import io.aplomb.balancer.routing.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection's session, and the exchange that it has of the {@link SpareExchanges}: from the
- * accept to the end of the first request, then only while there is another. On its loop.
- */
+/** Holder of a connection's session and of the exchange it borrows from {@link SpareExchanges}. The connection has an exchange from accept to the end of the first request, and then only during a request. Confined to one event loop. */
 final class ExchangeLoan {
 
     private final ClientConnection client;
     private ClientSession session;
     private @Nullable Exchange exchange;
 
-    /** Looked up at the first need: a loan may be made on the thread that accepts. */
+    /** Looked up lazily, because the constructor may run on the accepting thread. */
     private @Nullable SpareExchanges spares;
 
-    /** The last request has ended in order, and nothing has asked for the exchange since. */
+    /** Whether the last request ended normally and the exchange has not been used since. */
     private boolean due;
 
-    /** The stream is ready for another request. */
+    /** Whether the stream has been reset for another request. */
     private boolean reset;
 
     ExchangeLoan(ClientConnection client, ClientSession session) {
@@ -33,10 +30,7 @@ final class ExchangeLoan {
         return session;
     }
 
-    /**
-     * Borrows one if there is none. One that was due back is kept: the caller may leave something
-     * of this client in it.
-     */
+    /** Returns the exchange, borrowing one if necessary. Cancels a pending return, because the caller may store this client's state in it. */
     Exchange exchange() {
         due = false;
         if (exchange == null) {
@@ -54,18 +48,14 @@ final class ExchangeLoan {
         return spares;
     }
 
-    /** Goes on with the stream that the session had in TCP mode. */
+    /** Continues with the stream that the session used in TCP mode. */
     void goOn(HttpUpgrade from) {
         exchange = new Exchange(from.entrance().session(), from.stream());
         exchange.lendTo(client);
         exchange.rules().upgraded(from.backend());
     }
 
-    /**
-     * The request has ended in order.
-     *
-     * @param last whether the connection closes, for which its request is still looked at
-     */
+    /** Called when a request ends normally. @param last whether the connection will close; the stream is then not reset, because closing inspects the request */
     void requestOver(boolean last) {
         reset = !last;
         if (reset) {
@@ -75,12 +65,12 @@ final class ExchangeLoan {
         spares().reclaimSoon(this);
     }
 
-    /** Whether the client has said that its last request was the last, and has sent all of it. */
+    /** Returns whether the client announced its last request and has sent all of it. */
     boolean isThrough() {
         return exchange != null && !exchange.clientMayStillSend();
     }
 
-    /** Gives the exchange back, unless it is needed again or unfit for another client. */
+    /** Returns the exchange to the pool, unless it is in use again or not reusable. */
     void settle() {
         Exchange spare = exchange;
         if (spare != null && due && spare.isClean()) {
@@ -92,7 +82,7 @@ final class ExchangeLoan {
         }
     }
 
-    /** Between two requests: the connection has a new entrance, of another configuration. */
+    /** Moves to the connection's new configuration, between two requests. */
     void followReload() {
         ClientSession former = session;
         drop();
@@ -100,7 +90,7 @@ final class ExchangeLoan {
         exchange().stream().continueFrom(client.entrance().listener(), former);
     }
 
-    /** The stream alone, for good: HTTP/2 keeps it as the connection's own. */
+    /** Detaches the stream permanently, for use as the state of an HTTP/2 connection. */
     Stream takeStream() {
         Stream stream = exchange().stream();
         stream.bodies(null);
@@ -115,7 +105,7 @@ final class ExchangeLoan {
         }
     }
 
-    /** The connection is gone; an exchange under way was ended before. */
+    /** Releases resources when the connection closes. Any active exchange has already been ended. */
     void close() {
         if (exchange == null) {
             session.close();

@@ -7,7 +7,7 @@ import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
 import org.jspecify.annotations.Nullable;
 
-/** Arms the two deadlines of an exchange: who has to act next, and within what time. */
+/** Client and server deadlines of an exchange, armed according to which side must act next. */
 final class ExchangePatience {
 
     private final Loop loop;
@@ -17,14 +17,12 @@ final class ExchangePatience {
     private final ServerLease lease;
     private final Deadline deadline;
 
-    /** Of the tunnel, once there is one. */
+    /** Activity tracker of the tunnel, once there is one. */
     private @Nullable Activity activity;
 
     private long bodyWaitEndsMs;
 
-    /**
-     * @param deadline of the server
-     */
+    /** Creates the deadlines. @param deadline the server-side deadline */
     ExchangePatience(
             Loop loop,
             Stream stream,
@@ -40,7 +38,7 @@ final class ExchangePatience {
         this.deadline = deadline;
     }
 
-    /** After something happened on either side. */
+    /** Rearms the deadlines after activity on either side. */
     void arm(ClientConnection client, ExchangeState state) {
         if (upload.isTunnel()) {
             armTunnel(client);
@@ -61,7 +59,7 @@ final class ExchangePatience {
         }
     }
 
-    /** A rule or an option waits so long for a body; with 0, as long as it keeps coming. */
+    /** Sets the total time to wait for a body; 0 waits as long as data keeps arriving. */
     void beginBodyWait(long timeMs) {
         bodyWaitEndsMs = timeMs > 0 ? loop.nowMs() + timeMs : Long.MAX_VALUE;
     }
@@ -83,9 +81,7 @@ final class ExchangePatience {
         }
     }
 
-    /**
-     * The server's time is over during a transfer. {@code timeout tunnel} is told of the client.
-     */
+    /** Returns the error for a server-side timeout during a transfer. {@code timeout tunnel} is attributed to the client. */
     ErrorKind transferTimeout(ClientConnection client) {
         return upload.isTunnel() && timeouts.tunnelMs(0) > 0 && !client.inputEnded()
                 ? ErrorKind.CLIENT_TIMEOUT

@@ -4,26 +4,26 @@ import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.upstream.Dispatch;
 
-/** How far an {@link Exchange} is; its class comment draws the way. */
+/** States of an {@link Exchange}, whose class comment shows the transitions. */
 enum ExchangeState {
     /** No request. */
     IDLE,
-    /** Rules decide what becomes of it. */
+    /** The request rules are running. */
     RULES,
-    /** A rule wants to see the body first. */
+    /** A rule is waiting for the body. */
     WAITING_FOR_BODY,
-    /** A rule waits for something else. */
+    /** A rule is waiting for something else. */
     PAUSED,
-    /** Refused, and the answer is held back. */
+    /** The request is denied, and the response is delayed. */
     TARPIT,
-    /** Getting a server connection. */
+    /** A server connection is being acquired. */
     DISPATCHING,
-    /** The request is on its way; no complete response head yet. */
+    /** The request is being sent; the response head is not complete yet. */
     AWAITING_RESPONSE,
-    /** The response's head went to the client. */
+    /** The response head has been sent to the client. */
     FORWARDING;
 
-    /** How an exchange ends whose client's connection breaks in this state (manual 8.5). */
+    /** Returns the error to record if the client connection breaks in this state (manual 8.5). */
     ErrorKind brokenByClient(Dispatch dispatch, Stream stream) {
         return switch (this) {
             case IDLE, RULES, WAITING_FOR_BODY, PAUSED -> ErrorKind.REQUEST_ABORTED;

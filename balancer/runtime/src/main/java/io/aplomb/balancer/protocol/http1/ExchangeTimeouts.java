@@ -3,7 +3,7 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.model.Timeouts;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/** Which timeouts hold for an exchange: those of its frontend and backend, or what rules set. */
+/** Effective timeouts of an exchange: those of its frontend and backend, unless a rule overrides them. */
 final class ExchangeTimeouts {
 
     private final Stream stream;
@@ -24,7 +24,7 @@ final class ExchangeTimeouts {
         return ofFrontend().clientMs();
     }
 
-    /** For a request with its body ({@code option http-buffer-request}); 0 for no limit. */
+    /** Returns the timeout for a request and its body ({@code option http-buffer-request}); 0 for no limit. */
     long wholeRequestMs() {
         return ofBackend().httpRequestMs();
     }
@@ -34,20 +34,20 @@ final class ExchangeTimeouts {
         return ruled >= 0 ? ruled : ofBackend().serverMs();
     }
 
-    /** {@code timeout tunnel}, or the fallback where there is none. */
+    /** Returns {@code timeout tunnel}, or the fallback if it is not set. */
     long tunnelMs(long fallbackMs) {
         long ruled = stream.ruleState().tunnelTimeoutMs();
         long tunnelMs = ruled >= 0 ? ruled : ofBackend().tunnelMs();
         return tunnelMs > 0 ? tunnelMs : fallbackMs;
     }
 
-    /** For the client of a tunnel whose server has finished. */
+    /** Returns the client timeout of a tunnel that the server has half-closed. */
     long clientFinMs() {
         long finMs = ofFrontend().clientFinMs();
         return finMs > 0 ? finMs : tunnelMs(clientMs());
     }
 
-    /** For the server of a tunnel whose client has finished. */
+    /** Returns the server timeout of a tunnel that the client has half-closed. */
     long serverFinMs() {
         long finMs = ofBackend().serverFinMs();
         return finMs > 0 ? finMs : tunnelMs(serverMs());

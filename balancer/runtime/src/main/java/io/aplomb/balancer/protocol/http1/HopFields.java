@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The fields that are about one connection (RFC 9110 section 7.6.1), in each {@link Dialect}. */
+/** Handling of hop-by-hop fields (RFC 9110 section 7.6.1) in each {@link Dialect}. */
 final class HopFields {
-    /** Fields a Connection field may not make a proxy remove: others depend on them. */
+    /** Fields that are kept even if Connection lists them, because other processing depends on them. */
     private static final Set<String> NOT_NOMINABLE =
             Set.of(
                     "close",
@@ -37,7 +37,7 @@ final class HopFields {
 
     private HopFields() {}
 
-    /** Before any rule sees a head. */
+    /** Cleans a received head before any rule sees it. */
     static void received(HttpHead head) {
         if (hasMadeChunks(head)) {
             head.remove(FieldName.TRANSFER_ENCODING);
@@ -52,7 +52,7 @@ final class HopFields {
         }
     }
 
-    /** After the rules; what becomes of the next connection is still to be said. */
+    /** Cleans a head after the rules have run. The caller then adds the next hop's Connection field. */
     static void sent(HttpHead head) {
         if (head.dialect() == Dialect.RFC) {
             head.remove(FieldName.CONNECTION);
@@ -66,7 +66,7 @@ final class HopFields {
         }
     }
 
-    /** Puts back what {@link #received} has hidden from the rules, as the sender never said it. */
+    /** Restores the Transfer-Encoding added for an HTTP/2 message, which {@link #received} hides from the rules because the peer did not send it. */
     static void declareChunks(HttpHead head) {
         if (hasMadeChunks(head)) {
             Framing.restoreFields(head);
@@ -77,7 +77,7 @@ final class HopFields {
         return head.majorVersion() == 2 && head.isChunked();
     }
 
-    /** The one word of TE that holds for all hops that keep trailers; gRPC asks for it. */
+    /** Reduces TE to {@code trailers}, which is valid on every hop that preserves trailers. gRPC requires it. */
     private static void keepOnlyTrailers(HttpHead head) {
         for (int at = head.indexOf(FieldName.TE); at >= 0; at = head.indexOf(FieldName.TE, at)) {
             if (options(head, at).contains(TRAILERS) && head.setValueAt(at, TRAILERS)) {
@@ -103,7 +103,7 @@ final class HopFields {
         }
     }
 
-    /** Whether there are any. */
+    /** Removes {@code close} and {@code keep-alive} from a Connection field. Returns whether other options remain. */
     private static boolean keepOtherOptions(HttpHead head, int at) {
         List<String> all = options(head, at);
         List<String> others =

@@ -7,25 +7,21 @@ import io.aplomb.http.HeadParser;
 import io.aplomb.http.Violation;
 import io.netty.buffer.ByteBuf;
 
-/** How a new connection shows that it speaks HTTP/2. */
+/** Detection of HTTP/2 on a new client connection. */
 final class Http2Signs {
 
-    /** The method of the preface. */
+    /** The method of the connection preface. */
     private static final int PRI = 'P' << 16 | 'R' << 8 | 'I';
 
     private Http2Signs() {}
 
-    /** By its {@code bind} line, or chosen in the TLS handshake: RFC 9113 section 3.2. */
+    /** Returns whether the {@code bind} line or ALPN selected HTTP/2 (RFC 9113 section 3.2). */
     static boolean isAgreed(Entrance entrance, StreamConnection client) {
         TlsFacts tls = client.tls();
         return entrance.listener().bind().speaksHttp2() || (tls != null && tls.agreedOnHttp2());
     }
 
-    /**
-     * With prior knowledge, RFC 9113 section 3.3: the preface looks like a request line.
-     *
-     * @param parser has refused the first bytes
-     */
+    /** Returns whether the input is the prior-knowledge preface, which resembles a request line (RFC 9113 section 3.3). @param parser the parser that rejected the first bytes */
     static boolean isPreface(
             Entrance entrance, StreamConnection client, HeadParser parser, ByteBuf first) {
         TlsFacts tls = client.tls();

@@ -8,15 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Idle connections by sharing key, first in, first out. Changed by one loop; others may ask {@link
- * #has} and {@link #size} for a hint.
- */
+/** FIFO queues of idle connections, by sharing key. Only one loop modifies them; other threads may call {@link #has} and {@link #size} for an approximate result. */
 final class IdleConnections {
 
     private final Deque<ServerConnection> keyless = new ArrayDeque<>();
 
-    /** None is empty. */
+    /** Contains no empty queue. */
     private final Map<String, Deque<ServerConnection>> byKey = new ConcurrentHashMap<>();
 
     private int size;
@@ -52,7 +49,7 @@ final class IdleConnections {
         }
     }
 
-    /** At most so many, of whatever keys. */
+    /** Returns up to {@code count} connections with any key. */
     List<ServerConnection> some(int count) {
         return Stream.concat(keyless.stream(), byKey.values().stream().flatMap(Deque::stream))
                 .limit(count)

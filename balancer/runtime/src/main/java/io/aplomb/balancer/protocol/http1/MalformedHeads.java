@@ -12,13 +12,11 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps refused heads for {@code show errors}. */
+/** Capture of rejected heads for {@code show errors}. */
 final class MalformedHeads {
     private MalformedHeads() {}
 
-    /**
-     * @param server who sent it, null for the client
-     */
+    /** Records a rejected head. @param server the server that sent it, or null for the client */
     static void capture(
             Stream stream, @Nullable ServerRuntime server, HeadParser parser, ByteBuf in) {
         int length = Math.min(in.readableBytes(), CapturedErrors.MAX_BYTES);

@@ -16,19 +16,19 @@ import io.aplomb.http.Upgrades;
 import io.aplomb.http.Violation;
 import java.util.Locale;
 
-/** What a proxy changes in the heads that pass it: RFC 9110 section 7.6.1, RFC 9112 section 9. */
+/** Changes that the proxy makes to forwarded heads (RFC 9110 section 7.6.1, RFC 9112 section 9). */
 final class MessageHeads {
 
     private MessageHeads() {}
 
-    /** How strictly the bodies of requests are read. */
+    /** Returns the strictness for parsing request bodies. */
     static Compliance compliance(Stream stream) {
         return stream.frontendConfig().http().acceptInvalidRequest()
                 ? Compliance.RELAXED
                 : Compliance.STRICT;
     }
 
-    /** The status by which a well-formed request is refused before any rule, 0 for none. */
+    /** Returns the status with which to reject a well-formed request before any rule runs, or 0 to accept it. */
     static int refusal(HttpHead request, Stream stream) {
         if (request.majorVersion() == 1 && Upgrades.lacksKey(request)) {
             return 400;
@@ -40,7 +40,7 @@ final class MessageHeads {
                 : 0;
     }
 
-    /** The status by which a malformed request is refused. */
+    /** Returns the status with which to reject a malformed request. */
     static int refusal(Violation violation, Stream stream) {
         return violation == Violation.TRANSFER_ENCODING_IN_HTTP_1_0
                         && forbidsBody(stream.requestBuffer(), stream)
@@ -48,7 +48,7 @@ final class MessageHeads {
                 : violation.status();
     }
 
-    /** Whether a server of HTTP/1.0 may take its body for the next request. */
+    /** Returns whether an HTTP/1.0 server might mistake this method's body for the next request. */
     private static boolean forbidsBody(HttpHead request, Stream stream) {
         return switch (request.methodToken()) {
             case GET, HEAD, DELETE -> !allowances(stream).payloadWithAnyMethod();
@@ -60,20 +60,16 @@ final class MessageHeads {
         return stream.proxies().config().global().tuning().http1();
     }
 
-    /** Whether a rule has added {@code Connection: close}. */
+    /** Returns whether a rule has added {@code Connection: close}. */
     static boolean isClosedByRule(HttpHead head, Stream stream) {
         return stream.ruleState().hasActed()
                 && (head.dialect() == Dialect.HAPROXY || !head.hasCloseOption())
                 && ListValue.has(head, FieldName.CONNECTION, "close");
     }
 
-    /**
-     * The request as the server gets it.
-     *
-     * @param keep whether the server is told that its connection stays open
-     */
+    /** Rewrites a request head for the server. @param keep whether to ask the server to keep the connection open */
     static void forServer(HttpHead head, boolean keep) {
-        // A rule may have taken the field away.
+        // A rule may have removed the field.
         boolean upgrade = head.isUpgrade() && Upgrades.withholdH2c(head);
         boolean ends = head.dialect() == Dialect.RFC;
         String option = upgrade && ends ? head.firstValue(FieldName.CONNECTION) : "";
@@ -93,12 +89,12 @@ final class MessageHeads {
         HopFields.declareChunks(head);
     }
 
-    /** Sends a request's head that has the server's form already. */
+    /** Sends a request head that {@link #forServer} has already rewritten. */
     static void send(HttpHead head, Stream stream, ServerConnection connection) {
         String nameHeader = stream.backendConfig().http().serverNameHeader();
         ServerRuntime chosen = stream.serverRuntime();
         if (nameHeader != null && chosen != null) {
-            // Each time anew: a retry may go to another server.
+            // Set on every attempt, because a retry may use another server.
             head.set(ConfiguredNames.field(nameHeader), chosen.config().name());
             if (head.majorVersion() == 2) {
                 Authority.followHost(head);
@@ -113,10 +109,10 @@ final class MessageHeads {
         connection.begin(head, stream);
     }
 
-    /** From a client of HTTP/2 to a server of HTTP/1.1. */
+    /** Adapts an HTTP/2 request for an HTTP/1.1 server. */
     private static void translate(HttpHead head, Stream stream) {
         if (!stream.ruleState().isUriSet()) {
-            // HTTP/2 has no other form than the absolute one, which few servers expect.
+            // HTTP/2 targets are always in absolute-form, which few servers expect.
             head.useOriginForm();
         }
         if (Upgrades.lacksKey(head)) {
@@ -126,20 +122,14 @@ final class MessageHeads {
         }
     }
 
-    /** {@code option h1-case-adjust-bogus-client}. */
+    /** Applies {@code option h1-case-adjust-bogus-client}. */
     static void spellForClient(HttpHead head, Stream stream) {
         if (stream.frontendConfig().http().adjustsCaseForClient()) {
             head.respell(allowances(stream).fieldCase());
         }
     }
 
-    /**
-     * Makes the framing fields of a response true after rules have changed them, its status or the
-     * request's method.
-     *
-     * @param sent how the server frames the body
-     * @return whether there is a body that the client does not expect
-     */
+    /** Corrects the framing fields of a response after rules have changed them, the status or the request method. @param sent the framing that the server uses @return whether there is a body that the client does not expect */
     static boolean reframe(HttpHead head, BodyKind sent, Stream stream) {
         if (sent == BodyKind.TUNNEL) {
             return false;
@@ -156,18 +146,13 @@ final class MessageHeads {
         return false;
     }
 
-    /** RFC 9110 section 8.6 and RFC 9112 section 6.1 forbid these fields with 1xx and 204. */
+    /** Removes the framing fields, which RFC 9110 section 8.6 and RFC 9112 section 6.1 forbid with 1xx and 204. */
     static void removeFraming(HttpHead head) {
         head.remove(FieldName.CONTENT_LENGTH);
         head.remove(FieldName.TRANSFER_ENCODING);
     }
 
-    /**
-     * The response as the client gets it.
-     *
-     * @param keep whether the client's connection stays open
-     * @param clientMinorVersion of its request
-     */
+    /** Rewrites a response head for the client. @param keep whether the client connection stays open @param clientMinorVersion the minor version of the request */
     static void forClient(HttpHead head, boolean keep, int clientMinorVersion) {
         if (head.status() == 101) {
             removeFraming(head);
@@ -186,13 +171,13 @@ final class MessageHeads {
         }
     }
 
-    /** A 1xx response on its way to the client. */
+    /** Rewrites a 1xx response for the client. */
     static void forInterim(HttpHead head) {
         removeFraming(head);
         HopFields.sent(head);
     }
 
-    /** Whether a server's answer ties its connection to one client (NTLM, Negotiate). */
+    /** Returns whether the response binds its connection to one client (NTLM, Negotiate). */
     static boolean bindsConnection(HttpHead response) {
         int status = response.status();
         if (status != 401 && status != 407) {

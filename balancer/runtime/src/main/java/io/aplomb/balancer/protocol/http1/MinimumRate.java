@@ -14,16 +14,12 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code http-request set-min-rate}: stands before a {@link ClientConnection} from the first
- * request that asks for it, and counts what passes. Only time in which the client is waited for is
- * held against it. On the connection's loop.
- */
+/** Handler that enforces {@code http-request set-min-rate}. It is inserted before a {@link ClientConnection} at the first request that sets a rate, and counts the bytes in both directions. Only time spent waiting for the client is charged. Confined to the connection's event loop. */
 final class MinimumRate extends ChannelDuplexHandler {
-    /** Each look charges this much, however late it is: a busy proxy blames no client. */
+    /** Each check charges exactly this much, even if it runs late, so that proxy overload does not penalize clients. */
     private static final int TICK_MS = 250;
 
-    /** Without this bound the kernel takes megabytes, and hides for minutes how fast they leave. */
+    /** Without this limit, the kernel buffers megabytes and hides the client's read rate for minutes. */
     private static final long UNSENT_BYTES = 32 << 10;
 
     private final Loop loop;
@@ -44,10 +40,10 @@ final class MinimumRate extends ChannelDuplexHandler {
         this.client = client;
     }
 
-    /** Sets the rate of the present request, null for none. */
+    /** Sets the rate for the current request; null disables it. */
     void require(HttpAction.@Nullable SetMinRate rate) {
         upload = credit(rate);
-        // Asking for more does not buy time for what was not taken yet.
+        // A new request does not renew the credit while earlier data is still unsent.
         if (pendingWrites == 0 || download == null || rate == null) {
             download = credit(rate);
         }

@@ -6,25 +6,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a client's connection over when it turns out to speak HTTP/2. On its loop. */
+/** Callback that takes over a client connection that turns out to use HTTP/2. Called on its event loop. */
 @FunctionalInterface
 public interface Multiplexing {
 
-    /** For what is a stream of HTTP/2 already, and for {@code proto h1}. */
+    /** For HTTP/2 streams and for {@code proto h1}, where no takeover is allowed. */
     Multiplexing NEVER =
             (_, _, _, _) -> {
-                throw new IllegalStateException("HTTP/2 where only HTTP/1 is spoken");
+                throw new IllegalStateException("HTTP/2 takeover on a connection limited to HTTP/1");
             };
 
-    /**
-     * Puts other handlers in the place of one.
-     *
-     * @param former the handler that has had the connection; it is through with it
-     * @param entrance where it came in; its place there is taken, and now the new handlers' to give
-     *     back
-     * @param session the facts of the connection and what its session rules have left behind
-     * @param read what has come already; taken over
-     */
+    /** Replaces the current handler with the HTTP/2 handlers. @param former the handler to replace, which no longer uses the connection @param entrance the connection's entry point; the new handlers must release its slot @param session the connection's state, including the results of its session rules @param read the bytes already received; ownership passes to the callee */
     void takeOver(
             ChannelHandlerContext former,
             Entrance entrance,

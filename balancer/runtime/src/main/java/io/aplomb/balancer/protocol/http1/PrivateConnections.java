@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The idle server connections that only one client may use. */
+/** Idle server connections reserved for one client. */
 final class PrivateConnections {
-    /** Without {@code max-session-srv-conns}. */
+    /** Default for {@code max-session-srv-conns}. */
     private static final int USUAL_CONNECTIONS = 5;
 
     private static final AttributeKey<PrivateConnections> OF_CARRIER =
@@ -20,7 +20,7 @@ final class PrivateConnections {
     private boolean closed;
     private long owner = -1;
 
-    /** Those that all streams of a client's HTTP/2 connection share. */
+    /** Returns the instance shared by all streams of a client's HTTP/2 connection. */
     static PrivateConnections of(Channel carrier) {
         PrivateConnections known = carrier.attr(OF_CARRIER).get();
         if (known != null) {
@@ -32,9 +32,7 @@ final class PrivateConnections {
         return made;
     }
 
-    /**
-     * A sharing key that no other client has: it holds the number of the first request that asked.
-     */
+    /** Returns a sharing key unique to this client, built from the number of the first request that needed one. */
     String ownKey(@Nullable String key, long requestNumber) {
         if (owner < 0) {
             owner = requestNumber;
@@ -42,7 +40,7 @@ final class PrivateConnections {
         return owner + "|" + key;
     }
 
-    /** Takes the one to that server, or null. */
+    /** Removes and returns an idle connection to the server, or null. */
     @Nullable ServerConnection take(ServerRuntime server, @Nullable String key) {
         for (int i = 0; i < idle.size(); i++) {
             ServerConnection own = idle.get(i);
@@ -56,7 +54,7 @@ final class PrivateConnections {
         return null;
     }
 
-    /** Closes it where there are enough. */
+    /** Stores a connection, or closes it if the limit is reached. */
     void keep(ServerConnection connection, @Nullable Integer limit) {
         idle.removeIf(ended -> !ended.isUsable());
         idle.add(connection);
@@ -65,7 +63,7 @@ final class PrivateConnections {
         }
     }
 
-    /** The client is gone. */
+    /** Closes all connections when the client disconnects. */
     void close() {
         closed = true;
         idle.forEach(ServerConnection::close);

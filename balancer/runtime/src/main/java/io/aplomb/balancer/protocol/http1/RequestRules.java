@@ -13,9 +13,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes a request through the rules of its frontend and backend, going on where they have waited.
- */
+/** Runs a request through the rules of its frontend and backend, resuming after a rule has waited. */
 final class RequestRules implements BufferedBodies {
     private final Exchange exchange;
     private final Stream stream;
@@ -25,13 +23,13 @@ final class RequestRules implements BufferedBodies {
     private boolean inBackend;
     private long inspectedSinceMs;
 
-    /** The content rules of the proxy it is in have run. */
+    /** Whether the content rules of the current proxy have run. */
     private boolean contentDone;
 
-    /** As in HAProxy, a request counts once the frontend's content rules have let it pass. */
+    /** As in HAProxy, a request is counted only after the frontend's content rules accept it. */
     private boolean uncounted;
 
-    /** Chosen in TCP mode for the first request, or null. */
+    /** The backend chosen in TCP mode for the first request, or null. */
     private @Nullable BackendRuntime chosen;
 
     RequestRules(Exchange exchange, Stream stream, ResponseDownload download, BodyWait bodyWait) {
@@ -43,18 +41,18 @@ final class RequestRules implements BufferedBodies {
         stream.bodies(this);
     }
 
-    /** The frontend's content rules have run in TCP mode, and may have led to a backend. */
+    /** Records that the frontend's content rules already ran in TCP mode, and the backend they chose, if any. */
     void upgraded(@Nullable BackendRuntime backend) {
         contentDone = true;
         chosen = backend;
     }
 
-    /** The head of a request is there. */
+    /** Called when a request head has arrived. */
     void begin() {
         uncounted = true;
     }
 
-    /** What becomes of the request; null when it has no backend. */
+    /** Runs or resumes the rules. Returns the verdict, or null if the request has no backend. */
     @Nullable Verdict run() {
         int unreadBytes = exchange.upload().hasBody() ? exchange.client().bufferedBytes() : 0;
         RewriteRoom.share(exchange.session(), stream.requestBuffer(), unreadBytes);
@@ -71,14 +69,14 @@ final class RequestRules implements BufferedBodies {
         return inBackend || enterBackend() ? backend() : null;
     }
 
-    /** As in HAProxy, the request is logged with its backend; but no rule acts on half a body. */
+    /** Assigns the backend for the log line, as HAProxy does, without running rules on the partial body. */
     void bodyAborted() {
         if (!inBackend) {
             var _ = enterBackend();
         }
     }
 
-    /** The request is over. */
+    /** Called when the request ends. */
     void end() {
         countOnce(Counter.UNADMITTED_REQUESTS);
         BackendRuntime backend = stream.backendRuntime();
@@ -106,7 +104,8 @@ final class RequestRules implements BufferedBodies {
         Verdict verdict = content(stream.frontendConfig());
         if (verdict.goesOn()) {
             countOnce(Counter.REQUESTS);
-            // Not before: a client that is rejected for its rate gets in again when that has sunk.
+            // Counted only now, so that a client rejected for its rate is admitted again once the
+            // rate drops.
             stream.tables().requestArrived();
             verdict = buffering();
         }
@@ -132,7 +131,7 @@ final class RequestRules implements BufferedBodies {
         return verdict.goesOn() ? RequestPhases.beforeServer(stream) : verdict;
     }
 
-    /** Waits for the body where an option wants it before the rules. */
+    /** Waits for the body if an option requires it before the rules. */
     private Verdict buffering() {
         return stream.hasRequestBody()
                         || !BodyWait.precedesRules(stream, inBackend)
@@ -158,7 +157,7 @@ final class RequestRules implements BufferedBodies {
         };
     }
 
-    /** What is left of {@code tcp-request inspect-delay}; nothing once the body is there. */
+    /** Returns the remaining {@code tcp-request inspect-delay}, or 0 once the body has arrived. */
     private long patienceMs(RuleSets rules) {
         if (rules.inspectDelayMs() == 0 || !exchange.upload().hasBody()) {
             return 0;

@@ -14,10 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes the body of a request from its client on to the server. While the request may have to be
- * sent once more, what was sent is kept, up to one buffer.
- */
+/** Forwarder of a request body from client to server. While a retry is possible, it retains the sent data, up to one buffer. */
 final class RequestUpload implements SplicedBody.Source {
 
     private final int replayLimitBytes;
@@ -34,11 +31,7 @@ final class RequestUpload implements SplicedBody.Source {
         this.replayLimitBytes = replayLimitBytes;
     }
 
-    /**
-     * Begins the body of a request, with what came of it with the head.
-     *
-     * @return the status by which the request is refused before any rule, 0 for none
-     */
+    /** Starts the body of a request and validates the part that arrived with the head. @return the status with which to reject the request before any rule runs, or 0 to accept it */
     int admit(HttpHead request, ByteBuf rest, Stream stream) {
         int refusal = MessageHeads.refusal(request, stream);
         if (refusal != 0) {
@@ -60,12 +53,12 @@ final class RequestUpload implements SplicedBody.Source {
         recording = true;
     }
 
-    /** Whether what has come is well-formed; before any of it is passed on. */
+    /** Returns whether the buffered start of the body is well-formed. Call before forwarding any of it. */
     boolean beginsWell(@Nullable ByteBuf in) {
         return in == null || body.lookAhead(in);
     }
 
-    /** Bounds the payload, with 0 not at all; false when it is announced to be longer. */
+    /** Sets the payload limit, 0 for none. Returns false if the declared length already exceeds it. */
     boolean limit(long maxBytes) {
         maxPayloadBytes = maxBytes;
         return !isTooLarge();
@@ -75,12 +68,12 @@ final class RequestUpload implements SplicedBody.Source {
         return maxPayloadBytes > 0 && body.knownPayloadBytes() > maxPayloadBytes;
     }
 
-    /** Why {@link #pump} gave up. */
+    /** Returns the reason why {@link #pump} failed. */
     ErrorKind failure() {
         return isTooLarge() ? ErrorKind.BODY_TOO_LARGE : ErrorKind.BAD_REQUEST_BODY;
     }
 
-    /** Before the first byte is passed on: who gets the body too. */
+    /** Sets the request copies that also receive the body. Call before forwarding any of it. */
     void copyTo(List<RequestCopy> begun) {
         copies = begun;
         copy(Unpooled.EMPTY_BUFFER);
@@ -102,7 +95,7 @@ final class RequestUpload implements SplicedBody.Source {
         }
     }
 
-    /** The exchange is over. */
+    /** Releases retained data when the exchange ends. */
     void end() {
         stopRecording();
         dropCopies();
@@ -112,7 +105,7 @@ final class RequestUpload implements SplicedBody.Source {
         return body.isFinished() && !refused;
     }
 
-    /** Whether the body is known to lack its end: the client sends no more. */
+    /** Returns whether the client stopped sending before the end of the body. */
     boolean isCut(ClientConnection client) {
         return client.inputEnded()
                 && !body.isFinished()
@@ -128,7 +121,7 @@ final class RequestUpload implements SplicedBody.Source {
         return body.kind() == BodyKind.TUNNEL;
     }
 
-    /** Counts what was taken of the body since the last time. */
+    /** Adds the body bytes consumed since the last call to the stream's metrics. */
     void count(Stream stream) {
         HttpHead head = stream.requestBuffer();
         long all = body.countedBytes(head.dialect(), head.majorVersion());
@@ -136,22 +129,19 @@ final class RequestUpload implements SplicedBody.Source {
         countedBytes = all;
     }
 
-    /** Whether all that went to the server could be sent again. */
+    /** Returns whether everything sent to the server can be sent again. */
     boolean isReplayable() {
         return recording;
     }
 
-    /**
-     * Most memory the request may need while it waits for a server: its head, what was sent once
-     * and is kept, and what comes until reading pauses.
-     */
+    /** Returns the maximum memory that the request may hold while waiting for a server: its head, the data retained for replay, and the input buffered until reading pauses. */
     long waitingBytes(HttpHead head) {
         long room = 2L * replayLimitBytes;
         long length = head.contentLength();
         return head.encodedBytes() + (!hasBody() ? 0 : length < 0 ? room : Math.min(length, room));
     }
 
-    /** No retry will be needed any more. */
+    /** Releases the replay data once no retry is possible. */
     void stopRecording() {
         recording = false;
         if (!sent.isEmpty()) {
@@ -161,21 +151,17 @@ final class RequestUpload implements SplicedBody.Source {
         sentBytes = 0;
     }
 
-    /** Sends what an earlier connection got already. */
+    /** Resends the data already sent on an earlier connection. */
     void replay(ServerConnection server) {
         for (ByteBuf piece : sent) {
             server.write(piece.retainedDuplicate());
         }
     }
 
-    /**
-     * Passes on what has come, as long as the server takes it.
-     *
-     * @return false when the body is malformed or too large
-     */
+    /** Forwards buffered data while the server's channel is writable. @return false if the body is malformed or too large */
     boolean pump(ClientConnection client, ServerConnection server) {
         ByteBuf in = client.input();
-        // The last bytes of a tunnel have to be queued before its end is.
+        // A tunnel's last bytes must be queued before its output is shut down.
         boolean last = isTunnel() && client.inputEnded();
         while (in != null && in.isReadable() && !body.isFinished()) {
             if (!server.isWritable() && !last) {
@@ -198,14 +184,14 @@ final class RequestUpload implements SplicedBody.Source {
         }
         client.releaseConsumedInput();
         if (client.input() == null) {
-            // Reading may have paused before there was a server, and a server that takes all at
-            // once never tells that it takes more again.
+            // Reading may have paused before a server was connected, and a server channel that
+            // never fills fires no writability event to resume it.
             client.resumeReading();
         }
         return true;
     }
 
-    /** Whether enough is to come for splicing to be worth it. */
+    /** Returns whether enough data remains to make splicing worthwhile. */
     boolean isBulk() {
         return body.opaqueBytes() > replayLimitBytes;
     }
@@ -232,12 +218,10 @@ final class RequestUpload implements SplicedBody.Source {
         sent.add(piece.retainedDuplicate());
     }
 
-    /**
-     * Throws away what has come of the body, so that the connection can be used on if that was all.
-     */
+    /** Discards the buffered part of the body. If that was all of it, the connection stays reusable. */
     void discard(ClientConnection client) {
         if (refused) {
-            // Nobody can tell where such a body ends: what follows it is never read.
+            // The end of such a body is unknown, so nothing after it is ever read.
             return;
         }
         ByteBuf in = client.input();

@@ -32,12 +32,10 @@ import io.netty.buffer.Unpooled;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the response of a server and passes it on to the client, as fast as the client takes it.
- */
+/** Reader of a server's response, which it forwards at the pace of the client. */
 final class ResponseDownload implements SplicedBody.Source {
 
-    /** Up to this much of a body is copied behind its head, which makes one write of two. */
+    /** Up to this many body bytes are copied into the head's buffer, which saves a write. */
     private static final int COPY_LIMIT_BYTES = 4096;
 
     private static final int SWITCHING_PROTOCOLS = 101;
@@ -55,34 +53,31 @@ final class ResponseDownload implements SplicedBody.Source {
     private boolean anyByte;
     private boolean over;
 
-    /** The chunks' framing is taken off, for a client that knows none. */
+    /** Whether chunked framing is removed, for an HTTP/1.0 client. */
     private boolean unchunking;
 
-    /** Present only where a proxy compresses and the client accepts it. */
+    /** Present only if the proxy compresses and the client accepts compression. */
     private @Nullable ResponseCompression compression;
 
-    /** The body passes through {@link #compression}. */
+    /** Whether the body passes through {@link #compression}. */
     private boolean compressing;
 
-    /** The body is read and not passed on: rules have made the response one without. */
+    /** Whether the body is read but dropped, because rules changed the response to one without a body. */
     private boolean discarding;
 
-    /** The rule that waits for the body, null when none does. */
+    /** The rule that is waiting for the body, or null. */
     private Verdict.@Nullable WaitForBody waiting;
 
-    /** A rule of {@code tcp-response content} waits for the body. */
+    /** Whether a {@code tcp-response content} rule is waiting for the body. */
     private boolean inspecting;
 
-    /** Stands in for the server after a hit in a cache. */
+    /** Replaces the server after a cache hit. */
     private @Nullable CachedDownload cached;
 
-    /** The server was asked to close, or has said in a 1xx that it will. */
+    /** Whether the server was asked to close, or announced it in a 1xx response. */
     private boolean closeAsked;
 
-    /**
-     * The response has gone out whole, and the request or the end of the server's stream still
-     * comes.
-     */
+    /** Whether the response is fully sent while the upload or the end of the server's stream is still pending. */
     private boolean early;
 
     private boolean serverKeeps;
@@ -103,7 +98,7 @@ final class ResponseDownload implements SplicedBody.Source {
         this.parser = strictParser;
     }
 
-    /** Makes the request's head the server's. */
+    /** Rewrites the request head for the server. */
     void prepare(HttpHead request) {
         compression = ResponseCompression.ofRequest(exchange.session(), stream, request);
         if (stream.ruleState().hasActed()) {
@@ -116,7 +111,7 @@ final class ResponseDownload implements SplicedBody.Source {
         MessageHeads.forServer(request, keep && !closeAsked);
     }
 
-    /** No server is asked: a cache has the response. */
+    /** Serves the response from the cache instead of a server. */
     void fromCache() {
         cached = new CachedDownload(exchange, stream);
         cached.begin();
@@ -126,7 +121,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return cached != null;
     }
 
-    /** The exchange is over, whatever came of it. */
+    /** Releases resources when the exchange ends, successfully or not. */
     void release() {
         early = false;
         if (cached != null) {
@@ -142,7 +137,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** A request is about to be sent. */
+    /** Resets the state before a request is sent. */
     void begin() {
         parser =
                 stream.backendConfig().http().acceptInvalidResponse()
@@ -159,10 +154,7 @@ final class ResponseDownload implements SplicedBody.Source {
         clientKeeps = false;
     }
 
-    /**
-     * Whether the client can tell by itself that the body is cut: by its length or its chunks. Else
-     * only a reset tells it.
-     */
+    /** Returns whether the client can detect a truncated body from its length or chunks. Otherwise only a reset signals the truncation. */
     boolean isVisiblyCut() {
         return isFromCache()
                 || switch (body.kind()) {
@@ -172,7 +164,7 @@ final class ResponseDownload implements SplicedBody.Source {
                 };
     }
 
-    /** Something has come, or the client takes more again. */
+    /** Processes buffered input, after a read from the server or when the client becomes writable. */
     void pump() {
         if (cached != null) {
             cached.pump();
@@ -181,7 +173,7 @@ final class ResponseDownload implements SplicedBody.Source {
         ServerConnection server = exchange.server();
         ByteBuf in = server.input();
         if (in != null && early) {
-            // A second response to one request.
+            // The server sent a second response to one request.
             serverKeeps = false;
             finished();
         } else if (in != null && !headDone) {
@@ -196,10 +188,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /**
-     * Reads heads up to the final one. After that this exchange may be through, and the next
-     * pipelined one have begun on this same object: nothing here is touched any more.
-     */
+    /** Reads heads up to the final one. By then the exchange may have ended and this object may serve the next pipelined request, so no state may be touched afterwards. */
     private void readHead(ServerConnection server, ByteBuf in) {
         boolean more = true;
         while (more) {
@@ -221,7 +210,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** Whether it was an interim response and more has come already. */
+    /** Handles a complete head. Returns true if it was an interim response and more input is buffered. */
     private boolean headComplete(ServerConnection server, ByteBuf in) {
         int status = head.status();
         if (status < 200 && status != SWITCHING_PROTOCOLS) {
@@ -247,7 +236,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
         RetryCondition condition = retryCondition(status);
         if (condition != null) {
-            over = true; // before the retry, which may begin here and now
+            over = true; // set before the retry, which may start synchronously
             if (exchange.retry(condition, true)) {
                 return false;
             }
@@ -263,7 +252,7 @@ final class ResponseDownload implements SplicedBody.Source {
                 : !server.isStream() && !body.lookAhead(in);
     }
 
-    /** Passes over a response that is tried again: whether its connection can be used on. */
+    /** Skips a response that triggers a retry. Returns whether its connection can be reused. */
     boolean skipUnwanted(RetryCondition condition) {
         if (retryCondition(head.status()) != condition) {
             return false;
@@ -328,7 +317,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** Lets a content rule that waits decide on what has come; false if none waits. */
+    /** Makes a waiting content rule decide on the data received so far. Returns false if no rule is waiting. */
     boolean endInspection() {
         if (!inspecting) {
             return false;
@@ -374,12 +363,12 @@ final class ResponseDownload implements SplicedBody.Source {
         exchange.replaceResponse(verdict, serverKeeps && body.isFinished());
     }
 
-    /** Whether a rule waits for the body. */
+    /** Returns whether a rule is waiting for the body. */
     boolean isWaiting() {
         return waiting != null || inspecting;
     }
 
-    /** What has come of the body, before any of it is passed on; null without a head. */
+    /** Returns the body received so far, before any of it is forwarded, or null if there is no head yet. */
     @Nullable Payload buffered() {
         if (!headDone || stream.responseHead() == null || !exchange.hasServer()) {
             return null;
@@ -419,7 +408,8 @@ final class ResponseDownload implements SplicedBody.Source {
 
     private void forwardInterim() {
         HttpHead request = stream.requestHead();
-        // A server may send any number: for a client that does not read they would pile up.
+        // A server may send any number of these, which would pile up for a client that does not
+        // read.
         if (request != null && request.minorVersion() > 0 && exchange.client().isWritable()) {
             HopFields.received(head);
             stream.figures().countHead(head);
@@ -482,7 +472,7 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
-    /** Whether only the end of its connection tells the client that the response is over. */
+    /** Returns whether only closing the connection signals the end of the response. */
     private boolean endsByClose() {
         return unchunking || body.kind() == BodyKind.UNTIL_CLOSE || body.kind() == BodyKind.TUNNEL;
     }
@@ -492,11 +482,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return request == null ? 1 : request.minorVersion();
     }
 
-    /**
-     * Passes on what there is.
-     *
-     * @param begun a buffer that goes out first, with room for small pieces; null for none
-     */
+    /** Forwards the buffered body data. @param begun a buffer to send first, to which small pieces are appended, or null */
     private void pumpBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf begun) {
         if (compressing) {
             compressBody(server, in, begun);
@@ -540,7 +526,7 @@ final class ResponseDownload implements SplicedBody.Source {
         bodyPassed(server, in, from);
     }
 
-    /** Passes on what there is, compressed, up to the last octet: the client waits for it. */
+    /** Compresses and forwards the buffered body data, flushing the compressor so that the client does not wait. */
     private void compressBody(ServerConnection server, ByteBuf in, @Nullable ByteBuf begun) {
         ResponseCompression compressor = Check.present(compression, "compression");
         if (begun != null) {
@@ -572,7 +558,7 @@ final class ResponseDownload implements SplicedBody.Source {
                 .countBody(body.countedBytes(Dialect.HAPROXY, head.majorVersion()) + unreadBytes);
     }
 
-    /** Counts what was consumed from that index on, and shows it to the caches that store it. */
+    /** Counts the bytes consumed since the given index and passes them to the cache recorder. */
     private void record(ByteBuf in, int from) {
         countBody(0);
         BodyRecorder recorder = recorder();
@@ -602,7 +588,7 @@ final class ResponseDownload implements SplicedBody.Source {
         record(in, from);
         if (body.isFinished()) {
             if (in.isReadable()) {
-                // More than one response to one request: nothing on this connection can be trusted.
+                // More than one response to one request: the connection cannot be trusted.
                 serverKeeps = false;
             }
             server.releaseConsumedInput();
@@ -626,7 +612,7 @@ final class ResponseDownload implements SplicedBody.Source {
         exchange.answer(ErrorKind.BAD_RESPONSE_BODY);
     }
 
-    /** The whole response went out, or a tunnel has ended. */
+    /** Called when the whole response has been sent or a tunnel has ended. */
     private void finished() {
         over = true;
         ServerConnection server = exchange.server();
@@ -641,14 +627,15 @@ final class ResponseDownload implements SplicedBody.Source {
         exchange.responseDone(serverKeeps, clientKeeps);
     }
 
-    /** Whether the server has answered early, and gets the rest of the request. */
+    /** Returns whether the exchange must continue so that a server that responded early gets the rest of the request. */
     private boolean awaitUpload(ServerConnection server) {
         boolean received = exchange.upload().isFinished();
         boolean goesOn = received ? server.hasUnsent() : mayOutlast(stream.requestBuffer());
         if (!goesOn || endsByClose() || !(server.isQuiet() || (!received && dropsUpload()))) {
             return false;
         }
-        // The server may take the rest of the body for a request, and the next one for its end.
+        // The server may parse the rest of the body as a request, and the next request as part of
+        // that.
         server.makePrivate();
         if (received) {
             server.whenSent(this::endsWithUpload);
@@ -656,7 +643,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return true;
     }
 
-    /** Whether the server has left a body so short that reading it is cheaper than a close. */
+    /** Returns whether the server has closed and the request body is so short that discarding it is cheaper than closing the client connection. */
     boolean dropsUpload() {
         HttpHead request = stream.requestBuffer();
         return over
@@ -671,10 +658,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return head.majorVersion() == 2 && StreamChannel.awaitEnd(server.channel(), this::finished);
     }
 
-    /**
-     * Whether the request's body may go on after the response. A client that waits for 100 and is
-     * refused will hardly send it (RFC 9110 section 10.1.1).
-     */
+    /** Returns whether the upload may continue after the response. A client that expects 100 and is refused is unlikely to send the body (RFC 9110 section 10.1.1). */
     boolean mayOutlast(HttpHead request) {
         if (isFromCache()) {
             return false;
@@ -685,12 +669,12 @@ final class ResponseDownload implements SplicedBody.Source {
                 && ServerLease.applicationOf(server.server()) == null;
     }
 
-    /** Whether the response has gone out whole, and the exchange goes on. */
+    /** Returns whether the response is fully sent but the exchange continues. */
     boolean isEarly() {
         return early;
     }
 
-    /** The request has gone on or stopped: whether it was all that was left. */
+    /** Called when the upload progresses or stops. Returns true if only the upload was pending, after trying to finish the exchange. */
     boolean endsWithUpload() {
         if (!early) {
             return false;
@@ -700,7 +684,7 @@ final class ResponseDownload implements SplicedBody.Source {
         return true;
     }
 
-    /** The server closed its side. */
+    /** Handles the end of the server's input. */
     void serverEnded() {
         if (early) {
             finished();
@@ -717,7 +701,7 @@ final class ResponseDownload implements SplicedBody.Source {
             return;
         }
         if (headDone && rest != null && rest.isReadable()) {
-            // What was read before the end waits for the client.
+            // Data read before the end is still waiting for the client.
             return;
         }
         if (!headDone) {
@@ -734,9 +718,7 @@ final class ResponseDownload implements SplicedBody.Source {
         exchange.client().flush();
     }
 
-    /**
-     * As in HAProxy, an upgrade ends with its server; after CONNECT the client may go on sending.
-     */
+    /** Handles the server's end of a tunnel. As in HAProxy, an upgraded connection ends with it, but after CONNECT the client may continue sending. */
     private void tunnelEnded(ServerConnection server) {
         ClientConnection client = exchange.client();
         boolean upgraded = stream.requestBuffer().methodToken() != HttpMethod.CONNECT;

@@ -5,20 +5,12 @@ import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HtxSizes;
 
-/**
- * How far rules may lengthen a head. In HAProxy the body that has come lies in the same buffer and
- * leaves as little as {@code tune.maxrewrite}. Bodies lie elsewhere here, so that bound holds only
- * for those who write it.
- */
+/** Limit on how much rules may grow a head. In HAProxy, the received body shares the head's buffer and may leave only {@code tune.maxrewrite} free. Aplomb stores bodies separately, so it applies that limit only if the configuration sets it explicitly. */
 final class RewriteRoom {
 
     private RewriteRoom() {}
 
-    /**
-     * Before rules run.
-     *
-     * @param unreadBytes what has come behind the head of a message with a body
-     */
+    /** Reserves space for the body before the rules run. @param unreadBytes the bytes received after the head of a message that has a body */
     static void share(SessionContext session, HttpHead head, int unreadBytes) {
         if (unreadBytes == 0 || !session.proxies().config().global().tuning().boundsRewrites()) {
             return;
@@ -36,7 +28,7 @@ final class RewriteRoom {
         head.withhold((int) takenBytes);
     }
 
-    /** After them: the fields that frame the message on its way must always fit. */
+    /** Restores the full limit after the rules, because the framing fields must always fit. */
     static void reclaim(HttpHead head) {
         head.withhold(0);
     }

@@ -6,21 +6,18 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.upstream.Dispatch;
 import io.aplomb.http.Dialect;
 
-/** What may be done for a request that was sent and got no response, or an unwanted one. */
+/** Way to retry a request that was sent and got no response, or a response that triggers a retry. */
 enum SecondTry {
-    /** The client is told. */
+    /** No retry; the client gets the result. */
     NONE,
-    /** An idle connection was dead already: the same server is dialled afresh. */
+    /** The reused idle connection was already dead: open a new one to the same server. */
     DIAL_AGAIN,
-    /** The server died, and asking twice does no harm: another is asked ({@code option hold}). */
+    /** The server failed and the request is safe to repeat: send it to another server ({@code option hold}). */
     REPLAY,
-    /** {@code retry-on} names it. */
+    /** A retry that {@code retry-on} requests. */
     RETRY;
 
-    /**
-     * @param lease of the connection that the request was sent on
-     * @param responseBytesSeen whether the server had begun to answer
-     */
+    /** Selects the retry mode. @param lease the lease of the connection on which the request was sent @param responseBytesSeen whether the server had started to respond */
     static SecondTry of(
             Stream stream, ServerLease lease, RetryCondition condition, boolean responseBytesSeen) {
         BackendPart part = stream.backendConfig().backend();
@@ -40,7 +37,7 @@ enum SecondTry {
         if (harmless && lease.mayBeStale() && !counted) {
             return DIAL_AGAIN;
         }
-        // The retries of a request that was held are spent already.
+        // A held request has already used up its retries.
         if (part.hold() != null
                 && (harmless || (asked && condition == RetryCondition.EMPTY_RESPONSE))) {
             return REPLAY;
@@ -48,10 +45,7 @@ enum SecondTry {
         return asked ? RETRY : NONE;
     }
 
-    /**
-     * @param leave lets go of the connection
-     * @return false, with nothing changed, where no try is left
-     */
+    /** Starts the retry. @param leave releases the current connection @return false, with nothing changed, if no attempt remains */
     boolean begin(Dispatch dispatch, Stream stream, Runnable leave) {
         return switch (this) {
             case NONE -> false;

@@ -36,24 +36,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A connection to a server: in use by one exchange, or idle in the {@link ServerPool}. On its loop.
- */
+/** Connection to a server, either in use by one exchange or idle in the {@link ServerPool}. Confined to one event loop. */
 final class ServerConnection extends ServerHandler {
 
     private ServerRuntime server;
     private final @Nullable String sharingKey;
 
-    /** Its addresses and TLS: asked of the channel once, not for each request. */
+    /** Cached addresses and TLS details, read from the channel only once. */
     private @Nullable StreamConnection description;
 
     private @Nullable Output output;
     private @Nullable Exchange exchange;
 
-    /** That of its loop, which counts it. */
+    /** The pool of the connection's loop, which tracks its use. */
     private ServerPool pool;
 
-    /** An exchange has it, and it may go to the pool afterwards. */
+    /** Whether an exchange is using it and it may be pooled afterwards. */
     private boolean inUse;
 
     private boolean pooled;
@@ -70,18 +68,16 @@ final class ServerConnection extends ServerHandler {
     /** Requests sent on it so far. */
     private int requests;
 
-    /**
-     * What the server had acknowledged before the present request; 0 where that can prove nothing.
-     */
+    /** Bytes that the server had acknowledged before the current request, or 0 if unknown or unusable. */
     private long acknowledgedBefore;
 
     /** Only the client connection that opened it may use it. */
     private boolean isPrivate;
 
-    /** The server knows its client by it (NTLM, Negotiate). */
+    /** Whether the server has tied a client's authentication to it (NTLM, Negotiate). */
     private boolean authenticated;
 
-    /** Speaks to the server where that does not speak HTTP/1.1. */
+    /** Protocol translator for a FastCGI server, otherwise null. */
     private @Nullable FastCgiHandler interpreter;
 
     ServerConnection(ServerPool pool, @Nullable String sharingKey, Exchange exchange) {
@@ -103,7 +99,7 @@ final class ServerConnection extends ServerHandler {
         return requests;
     }
 
-    /** Whether the server has shown that it takes a second request on it. */
+    /** Returns whether the connection has carried a second request. */
     boolean isProven() {
         return requests > 1;
     }
@@ -126,10 +122,7 @@ final class ServerConnection extends ServerHandler {
         makePrivate();
     }
 
-    /**
-     * An idle private connection outlives its server's configuration only where a new one could not
-     * take its place.
-     */
+    /** Migrates an idle private connection after a reload, but only if it is authenticated and so cannot be replaced. Otherwise closes it. */
     void followReload() {
         if (!server.backendRuntime().isRetired()) {
             return;
@@ -151,11 +144,7 @@ final class ServerConnection extends ServerHandler {
         return inputEnded;
     }
 
-    /**
-     * Whether the server has ended it, and cannot have acted on the request. A FIN acknowledges all
-     * that had arrived, and who has closed takes up no further request (RFC 9112 section 9.6). A
-     * reset proves nothing: it may overtake a delayed acknowledgement.
-     */
+    /** Returns whether the server closed the connection and cannot have processed the request. A FIN acknowledges all data received, and a server that has closed processes no further request (RFC 9112 section 9.6). A reset proves nothing, because it may overtake a delayed acknowledgement. */
     boolean isUnprocessed() {
         return StreamChannel.isUnprocessed(channel())
                 || (inputEnded
@@ -163,17 +152,17 @@ final class ServerConnection extends ServerHandler {
                         && acknowledgedBefore == KernelFigures.acknowledgedBytes(channel()));
     }
 
-    /** Whether it is one stream of an HTTP/2 connection, for one request. */
+    /** Returns whether this is an HTTP/2 stream, which carries a single request. */
     boolean isStream() {
         return output != null && channel() instanceof StreamChannel;
     }
 
-    /** Whether it can carry another request as far as the connection itself tells. */
+    /** Returns whether the state of the connection allows another request. */
     boolean isUsable() {
         return isQuiet() && !isStream();
     }
 
-    /** Whether it is open both ways and has nothing unread. */
+    /** Returns whether the connection is open in both directions and has no unread input. */
     boolean isQuiet() {
         return connected && !closed && !inputEnded && input == null;
     }
@@ -190,7 +179,7 @@ final class ServerConnection extends ServerHandler {
         return output().context();
     }
 
-    /** Fills in its addresses. */
+    /** Copies the connection's addresses and TLS details into the argument. */
     void describe(StreamConnection facts) {
         if (description == null) {
             description = describeChannel();
@@ -214,7 +203,7 @@ final class ServerConnection extends ServerHandler {
         return facts;
     }
 
-    /** What is shown of it beside a stream's figures. */
+    /** Returns the server side of a session snapshot. */
     SessionView.Side view(Stream stream, long leftMs) {
         return output == null
                 ? SessionView.Side.NONE
@@ -225,7 +214,7 @@ final class ServerConnection extends ServerHandler {
                         leftMs);
     }
 
-    /** An exchange takes it. */
+    /** Attaches the connection to an exchange. */
     void borrow(Exchange borrower) {
         exchange = borrower;
         if (!isPrivate) {
@@ -234,13 +223,13 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /** The exchange is through with it; it stays open. */
+    /** Detaches the connection from its exchange and keeps it open. */
     void giveBack() {
         detach();
         resumeReading();
     }
 
-    /** Waits for any client's request, or ends where enough others do. */
+    /** Adds the connection to the shared pool, or closes it if the pool declines. */
     void enterPool() {
         pooled = !server.backendRuntime().isRetired() && pool.offer(this);
         if (!pooled) {
@@ -255,11 +244,7 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /**
-     * Changes its loop, while it is neither in use nor in a pool.
-     *
-     * @param then gets it on the new loop, or null if it has ended on the way
-     */
+    /** Moves the connection to another loop. It must be neither in use nor pooled. @param then receives the connection on the new loop, or null if it closed in the meantime */
     void moveTo(ServerPool heir, Consumer<@Nullable ServerConnection> then) {
         channel()
                 .deregister()
@@ -280,19 +265,19 @@ final class ServerConnection extends ServerHandler {
                 .addListener(done -> then.accept(done.isSuccess() && isUsable() ? this : null));
     }
 
-    /** What is written and read goes through a handler; before it is dialled. */
+    /** Sets the handler that translates to FastCGI. Call before connecting. */
     void speakThrough(FastCgiHandler handler) {
         interpreter = handler;
     }
 
-    /** Rules see a response as an application has made it. */
+    /** Hides framing added by the FastCGI translator, so that rules see the application's own response. */
     void beforeRules(HttpHead response) {
         if (interpreter != null && interpreter.hasAddedFraming()) {
             MessageHeads.removeFraming(response);
         }
     }
 
-    /** Adds what an application leaves to its web server: RFC 3875 section 6.2.1. */
+    /** Adds the fields that an application leaves to its web server (RFC 3875 section 6.2.1). */
     void afterRules(HttpHead response, Stream stream) {
         if (interpreter == null) {
             return;
@@ -322,7 +307,8 @@ final class ServerConnection extends ServerHandler {
     @Override
     public void established() {
         if (closed) {
-            // Given up while it waited for a stream of HTTP/2, when there was nothing to close yet.
+            // Abandoned while waiting for an HTTP/2 stream, when there was no channel to close
+            // yet.
             ChannelFuture _ = context().close();
             return;
         }
@@ -361,7 +347,7 @@ final class ServerConnection extends ServerHandler {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         if (exchange == null || closed) {
-            // An idle server has nothing to say: whatever it is, no request may be answered by it.
+            // Data on an idle connection is unexpected and must never be used as a response.
             bytes.release();
             close();
             return;
@@ -400,7 +386,7 @@ final class ServerConnection extends ServerHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        // Nothing more comes and nothing can be sent.
+        // The connection can neither receive nor send any more.
         Faults.report(cause);
         acknowledgedBefore = 0;
         if (!connected) {
@@ -426,7 +412,7 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /** Consumed input is released at once, so that an idle connection holds no buffer. */
+    /** Releases fully consumed input, so that an idle connection holds no buffer. */
     void releaseConsumedInput() {
         if (input != null && !input.isReadable()) {
             input.release();
@@ -449,7 +435,7 @@ final class ServerConnection extends ServerHandler {
         send(bytes);
     }
 
-    /** Sends the head of a request, or what stands for it where an application is asked. */
+    /** Sends a request head, or its HTTP/2 or FastCGI equivalent. */
     void begin(HttpHead head, Stream stream) {
         boolean watched =
                 server.backendRuntime().part().hold() != null && !head.methodToken().isIdempotent();
@@ -491,12 +477,12 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /** Whether it has output of HTTP that a close would lose. */
+    /** Returns whether closing would lose unsent HTTP output. */
     boolean hasUnsent() {
         return interpreter == null && output().unsentBytes() > 0;
     }
 
-    /** Runs a task after what was written has gone out, unless it is closed by then. */
+    /** Runs a task once pending writes are sent, unless the connection is closed by then. */
     void whenSent(Runnable task) {
         Runnable unlessClosed =
                 () -> {
@@ -509,7 +495,7 @@ final class ServerConnection extends ServerHandler {
                 .addListener(_ -> loop().execute(unlessClosed));
     }
 
-    /** Tells the server that nothing more will be sent, after what was written. */
+    /** Shuts down the output after pending writes. */
     void finishSending() {
         if (closed) {
             return;
@@ -528,19 +514,19 @@ final class ServerConnection extends ServerHandler {
                         });
     }
 
-    /** Whether {@link #finishSending} still waits for the server to take the last bytes. */
+    /** Returns whether {@link #finishSending} is still waiting for the last bytes to be sent. */
     boolean isFinishing() {
         return finishing;
     }
 
-    /** Tells again of the server's end, now that both directions are through. */
+    /** Reports the end of the server's input again, now that both directions have finished. */
     private void tellIfEnded() {
         if (inputEnded && exchange != null) {
             exchange.serverEnded();
         }
     }
 
-    /** Ends it. The exchange, if any, is not told. */
+    /** Closes the connection without notifying its exchange. */
     void close() {
         if (input != null) {
             input.release();

@@ -17,7 +17,7 @@ import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.Dialer;
 import org.jspecify.annotations.Nullable;
 
-/** The server connection an exchange has for its request: taken idle or dialled, and given back. */
+/** An exchange's hold on a server connection, which it reuses or opens for a request and then releases. */
 final class ServerLease {
 
     private final Exchange exchange;
@@ -28,10 +28,10 @@ final class ServerLease {
     private @Nullable ServerConnection connection;
     private boolean reused;
 
-    /** The next one may not be an idle one: one was dead already. */
+    /** Whether the next connection must be new, because a reused one was dead. */
     private boolean afresh;
 
-    /** Rises whenever it lets go, so that a takeover can tell that it comes too late. */
+    /** Incremented on every close, so that a pending takeover can detect that it is obsolete. */
     private int epoch;
 
     ServerLease(Exchange exchange, SessionContext session, Stream stream) {
@@ -42,30 +42,27 @@ final class ServerLease {
         this.stream = stream;
     }
 
-    /** The connection, null when there is none. */
+    /** Returns the connection, or null. */
     @Nullable ServerConnection connection() {
         return connection;
     }
 
-    /** What is shown of the connection. */
+    /** Returns the server side of a session snapshot. */
     SessionView.Side view(long leftMs) {
         return connection == null ? SessionView.Side.none(leftMs) : connection.view(stream, leftMs);
     }
 
-    /** Whether the connection carried other requests before. */
+    /** Returns whether the connection has carried earlier requests. */
     boolean isReused() {
         return reused;
     }
 
-    /** Whether the server is known to have done nothing with the request. */
+    /** Returns whether the server is known not to have processed the request. */
     boolean isUnprocessed() {
         return connection != null && connection.isUnprocessed();
     }
 
-    /**
-     * Whether the server may have been closing it when the request came; not where it has only
-     * reset a stream.
-     */
+    /** Returns whether the server may have been closing the connection when the request arrived. A mere stream reset does not count. */
     boolean mayBeStale() {
         boolean reset =
                 connection != null
@@ -74,7 +71,7 @@ final class ServerLease {
         return reused && (!reset || isUnprocessed());
     }
 
-    /** The next connection has to be a new one. */
+    /** Makes the next acquisition open a new connection. */
     void dialAfresh() {
         afresh = true;
     }
@@ -84,10 +81,7 @@ final class ServerLease {
         reused = false;
     }
 
-    /**
-     * Takes an idle connection that the reuse mode allows, or dials. The exchange is told, possibly
-     * at once.
-     */
+    /** Reuses an idle connection if the reuse mode allows it, or opens one. May notify the exchange synchronously. */
     void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
         FastCgiApp application = applicationOf(target);
         if (application != null
@@ -102,7 +96,7 @@ final class ServerLease {
         if (afresh) {
             afresh = false;
             dial(pool, key, order, client);
-            // Even on a shared connection, a request is not dialled again twice.
+            // Allow only one retry for a stale connection, even if the new one is multiplexed.
             reused = false;
             return;
         }
@@ -187,7 +181,7 @@ final class ServerLease {
         target.count(loop.index(), reused ? Counter.REUSES : Counter.CONNECTS);
     }
 
-    /** The application a server runs, null where it is one that speaks HTTP. */
+    /** Returns the FastCGI application of a server, or null for an HTTP server. */
     static @Nullable FastCgiApp applicationOf(ServerRuntime server) {
         return server.config().speaksFastCgi() ? server.backendRuntime().part().fastCgi() : null;
     }
@@ -198,7 +192,7 @@ final class ServerLease {
                 session.headLimits(), line -> services.applicationError(application, line));
     }
 
-    /** The dial failed; the connection is gone. */
+    /** Drops the connection after a failed connect. */
     void forget() {
         connection = null;
     }
@@ -213,7 +207,7 @@ final class ServerLease {
         }
     }
 
-    /** The exchange is through with it: keeps it for another request if it can carry one. */
+    /** Releases the connection, keeping it for another request if it is reusable. */
     void giveBack(ClientConnection client) {
         ServerConnection used = connection;
         if (used == null) {

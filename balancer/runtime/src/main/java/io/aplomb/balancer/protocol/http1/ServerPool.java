@@ -8,16 +8,10 @@ import io.aplomb.balancer.transport.Loop;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn",
- * "pool-low-conn", "pool-purge-delay").
- *
- * <p>Only its loop changes it, so there is no lock. A loop that lacks a connection looks into the
- * pools of the others, which gives a hint, and sends one of them a task to hand a connection over.
- */
+/** Pool of one loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn", "pool-low-conn", "pool-purge-delay"). <p>Only its own loop modifies it, so it needs no lock. A loop that lacks a connection reads the other loops' pools as a hint, and sends one of them a task to hand a connection over. */
 public final class ServerPool implements PoolFigures {
 
-    /** A loop that lacks connections more often is better off with more of its own. */
+    /** A loop that runs short more often than this should open more connections of its own. */
     private static final int MAX_TAKEOVERS_PER_PERIOD = 200;
 
     private static final long TAKEOVER_PERIOD_MS = 1_000;
@@ -44,7 +38,7 @@ public final class ServerPool implements PoolFigures {
         this.loop = loop;
     }
 
-    /** On that loop. */
+    /** Returns the pool of a server on a loop. Call on that loop. */
     static ServerPool of(ServerRuntime server, Loop loop) {
         if (server.pools().of(loop.index()) instanceof ServerPool known) {
             return known;
@@ -54,7 +48,7 @@ public final class ServerPool implements PoolFigures {
         return made;
     }
 
-    /** Has all loops close their idle connections to a server. Any thread. */
+    /** Makes all loops close their idle connections to a server. Callable from any thread. */
     public static void closeIdle(ServerRuntime server) {
         server.pools().multiplexed().forEach(LoopPools.Multiplexed::closeIfIdle);
         for (int index = 0; index < server.pools().loops(); index++) {
@@ -76,7 +70,7 @@ public final class ServerPool implements PoolFigures {
         return loop;
     }
 
-    /** A connection is dialled, or no longer idle. */
+    /** Records that a connection was opened or taken from the idle pool. */
     void useBegins() {
         need.taken();
         server.usedConnections().increment();
@@ -87,7 +81,7 @@ public final class ServerPool implements PoolFigures {
         server.usedConnections().decrement();
     }
 
-    /** Takes an idle connection out; null when none fits. */
+    /** Removes and returns a suitable idle connection, or null. */
     @Nullable ServerConnection take(@Nullable String key, ReuseOrder order) {
         IdleConnections source = source(key, order);
         ServerConnection taken = source == null ? null : source.oldest(key);
@@ -97,7 +91,7 @@ public final class ServerPool implements PoolFigures {
         return taken;
     }
 
-    /** Any thread. */
+    /** Returns the queue to take from, or null. Callable from any thread. */
     private @Nullable IdleConnections source(@Nullable String key, ReuseOrder order) {
         return switch (order) {
             case NONE -> null;
@@ -107,7 +101,7 @@ public final class ServerPool implements PoolFigures {
         };
     }
 
-    /** The pool of another loop that seems to have a connection to take over; null for none. */
+    /** Returns another loop's pool that appears to have a suitable connection, or null. */
     @Nullable ServerPool donor(@Nullable String key, ReuseOrder order) {
         if (order == ReuseOrder.NONE
                 || server.idleConnections().current()
@@ -131,11 +125,7 @@ public final class ServerPool implements PoolFigures {
         return takeovers <= MAX_TAKEOVERS_PER_PERIOD;
     }
 
-    /**
-     * Moves an idle connection from another loop to this one.
-     *
-     * @param then gets it on this loop, later; or null, when it has been taken or closed meanwhile
-     */
+    /** Moves an idle connection from another loop to this one. @param then called later on this loop with the connection, or with null if it was taken or closed in the meantime */
     void takeOver(
             ServerPool donor,
             @Nullable String key,
@@ -152,7 +142,7 @@ public final class ServerPool implements PoolFigures {
                 });
     }
 
-    /** Keeps a connection that is not in use; false when there are enough. */
+    /** Adds an idle connection. Returns false if the pool does not need it. */
     boolean offer(ServerConnection connection) {
 
         boolean firstOfItsWorth = (connection.isProven() ? proven() : idle()) == 0;
@@ -165,13 +155,13 @@ public final class ServerPool implements PoolFigures {
         return true;
     }
 
-    /** One that was kept is taken or closed. */
+    /** Removes an idle connection that is being reused or closed. */
     void remove(ServerConnection connection) {
         kindOf(connection).remove(connection);
         server.idleConnections().decrement();
     }
 
-    /** A new connection is about to be made: when descriptors are short, an idle one goes. */
+    /** Closes one idle connection if file descriptors are scarce. Called before opening a new one. */
     void makeRoom() {
         if (loop.sockets().isShort()) {
             close(1);

@@ -7,23 +7,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The exchanges of one loop that serve nobody just now. A connection has one only while it has a
- * request.
- *
- * <p>An exchange with its stream and heads is three times the rest of a connection. Were it the
- * connection's own, the collector would have to copy it for each client that stays some seconds,
- * and its pauses would grow by as much.
- *
- * <p>Only an exchange that ended in order comes back, and not before the end of the round: what
- * ended it is still on the stack, and may yet speak to its client. For the loop's own thread.
- */
+/** Pool of one loop's unused exchanges. A connection holds an exchange only during a request. <p>An exchange with its stream and heads is three times as large as the rest of a connection. If each connection owned one, the garbage collector would copy it for every client that stays a few seconds, and pauses would grow accordingly. <p>Only an exchange that ended normally is returned, and only at the end of the loop iteration, because the code that ended it is still on the stack and may use its client. Confined to one event loop. */
 public final class SpareExchanges {
 
-    /**
-     * Some 3 MB with heads of the usual size. What a burst has made beyond that is left to the
-     * collector.
-     */
+    /** About 3 MB with typical heads. Exchanges that a burst creates beyond this are garbage collected. */
     private static final int MAX_SPARE = 512;
 
     private final Loop loop;
@@ -31,25 +18,25 @@ public final class SpareExchanges {
     private final Deque<ExchangeLoan> finished = new ArrayDeque<>();
     private final Runnable reclaim = this::reclaim;
 
-    /** The configuration of all that are spare: the first, or that of the last reload. */
+    /** The configuration of all pooled exchanges: the initial one, or that of the last reload. */
     private @Nullable SessionContext context;
 
     private SpareExchanges(Loop loop) {
         this.loop = loop;
     }
 
-    /** Those of a context's loop. */
+    /** Returns the pool of a context's loop. */
     static SpareExchanges of(SessionContext context) {
         return context.local(SpareExchanges.class, SpareExchanges::new);
     }
 
-    /** The one that was used last, as the processor's cache may still have it; or a new one. */
+    /** Returns the most recently used exchange, which may still be in the CPU cache, or a new one. */
     Exchange take(Entrance entrance) {
         Exchange known = entrance.session() == context ? spare.pollLast() : null;
         return known != null ? known : new Exchange(entrance.session(), entrance.newStream());
     }
 
-    /** Settles a loan when the events of this round are dealt with. */
+    /** Schedules the return of a loan for the end of this loop iteration. */
     void reclaimSoon(ExchangeLoan loan) {
         if (finished.isEmpty()) {
             loop.afterRound(reclaim);
@@ -63,7 +50,7 @@ public final class SpareExchanges {
         }
     }
 
-    /** Takes one back. Those of former configurations go. */
+    /** Returns an exchange to the pool, or disposes of it if the pool is full or its configuration is outdated. */
     void keep(Exchange exchange) {
         if (context == null) {
             context = exchange.session();
@@ -75,10 +62,7 @@ public final class SpareExchanges {
         }
     }
 
-    /**
-     * A reload has put that context in force. A loop without requests would else keep the former
-     * configuration, with its maps and caches.
-     */
+    /** Empties the pool after a reload. Otherwise a loop without requests would retain the previous configuration, with its maps and caches. */
     public static void followReload(SessionContext newest) {
         SpareExchanges own = of(newest);
         own.spare.forEach(Exchange::dispose);

@@ -6,18 +6,15 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.transport.Output;
 import io.aplomb.balancer.transport.Splicer;
 
-/**
- * Splices the body of one message while its receiver keeps up; else the next bytes are copied,
- * which pauses reading. Its end is always copied, so that it ends as any other body does.
- */
+/** Splicing of one message body while the receiver keeps up. Otherwise the next bytes are copied, which pauses reading. The end of the body is always copied, so that it completes like any other body. */
 final class SplicedBody implements Splicer.Owner {
 
-    /** The side of an exchange that passes a body on. */
+    /** The side of an exchange that forwards a body. */
     interface Source {
-        /** How many of the next bytes nothing here has to see. */
+        /** Returns how many upcoming bytes need no inspection. */
         long opaqueBytes();
 
-        /** So many of them have been passed on. */
+        /** Accounts for bytes that were spliced. */
         void skip(int bytes);
     }
 
@@ -27,7 +24,7 @@ final class SplicedBody implements Splicer.Owner {
     private final Stream stream;
     private final ServerConnection server;
 
-    /** Both connections may go on to carry other requests. */
+    /** Identifies the request, since both connections may later carry others. */
     private final long requestNumber;
 
     private SplicedBody(Splice direction, Source source, Exchange exchange, Stream stream) {

@@ -9,7 +9,7 @@ import io.aplomb.http.Dialect;
 import io.aplomb.http.Violation;
 import org.jspecify.annotations.Nullable;
 
-/** Ends what came of a request whose head never became whole. */
+/** Termination of a request whose head was incomplete or invalid. */
 final class UnfinishedRequest {
 
     private final Exchange exchange;
@@ -20,17 +20,17 @@ final class UnfinishedRequest {
         this.stream = exchange.stream();
     }
 
-    /** It is none of HTTP. */
+    /** Rejects a request that is not valid HTTP. */
     void malformed(@Nullable Violation violation) {
         refused(violation == null ? 400 : MessageHeads.refusal(violation, stream));
     }
 
-    /** It gets this status; a stream of HTTP/2 is reset instead (RFC 9113 section 8.1.1). */
+    /** Responds with the status, or resets the stream for HTTP/2 (RFC 9113 section 8.1.1). */
     void refused(int status) {
         refused(status, stream.client().httpMajorVersion() == 2);
     }
 
-    /** A stream of HTTP/2 has passed none of it on. */
+    /** Handles a request that its HTTP/2 stream did not deliver. */
     void withheld(BadRequest how) {
         switch (how) {
             case RESET -> refused(400, true);
@@ -60,7 +60,7 @@ final class UnfinishedRequest {
         exchange.reply(Replies.beforeRequest(status, stream));
     }
 
-    /** The rest did not come in time. */
+    /** Handles a timeout while waiting for the head. */
     void timedOut(boolean insideHead) {
         if (!insideHead && stream.frontendConfig().http().ignoreProbes()) {
             exchange.client().abort();
@@ -71,7 +71,7 @@ final class UnfinishedRequest {
         exchange.reply(ErrorKind.REQUEST_TIMEOUT.answer(stream, false));
     }
 
-    /** The client has finished sending, and may still read why it gets nothing. */
+    /** Handles a client that half-closed and can still read an error response. */
     void ended() {
         if (exchange.client().bufferedBytes() == 0
                 && stream.frontendConfig().http().ignoreProbes()) {
@@ -83,7 +83,7 @@ final class UnfinishedRequest {
         exchange.reply(ErrorKind.REQUEST_ABORTED.answer(stream, false));
     }
 
-    /** The client went away. */
+    /** Handles a client that disconnected. */
     void aborted() {
         if (!stream.frontendConfig().http().ignoreProbes()) {
             countInput();
@@ -95,7 +95,7 @@ final class UnfinishedRequest {
         }
     }
 
-    /** HAProxy counts no bytes before a head is whole. */
+    /** Counts the buffered input, except in the HAProxy dialect, which counts nothing before the head is complete. */
     private void countInput() {
         int bytes = exchange.client().bufferedBytes();
         if (stream.requestBuffer().dialect() != Dialect.HAPROXY) {

@@ -1,12 +1,4 @@
-/**
- * HTTP/1.1 between clients and servers: connections, the pool of idle server connections, and the
- * forwarding of one exchange.
- *
- * <p>Everything here lives on one event loop. A {@link
- * io.aplomb.balancer.protocol.http1.ClientConnection} parses requests one after the other and owns
- * one {@link io.aplomb.balancer.protocol.http1.Exchange}, which borrows a {@link
- * io.aplomb.balancer.protocol.http1.ServerConnection} for each request.
- */
+/** HTTP/1.1 proxying: client and server connections, the pool of idle server connections, and the forwarding of exchanges. <p>Each object is confined to one event loop. A {@link io.aplomb.balancer.protocol.http1.ClientConnection} parses requests in sequence and passes each to an {@link io.aplomb.balancer.protocol.http1.Exchange}, which borrows a {@link io.aplomb.balancer.protocol.http1.ServerConnection} for it. */
 @NullMarked
 package io.aplomb.balancer.protocol.http1;
 

@@ -3,15 +3,15 @@ package io.aplomb.balancer.protocol.http2;
 import io.netty.util.AsciiString;
 import java.util.regex.Pattern;
 
-/** The octets that a text may have, as a table. Immutable. */
+/** Set of allowed bytes, as a lookup table. Immutable. */
 final class Alphabet {
 
-    /** Those of a token (RFC 9110 section 5.6.2) but capitals, to begin a character class with. */
+    /** The token characters (RFC 9110 section 5.6.2) without upper-case letters, for the start of a regex character class. */
     static final String TOKEN = "-!#$%&'*+.^_`|~0-9a-z";
 
     private final boolean[] allowed = new boolean[256];
 
-    /** From a character class of regular expressions. */
+    /** Creates the set from a regex character class. */
     Alphabet(String characterClass) {
         Pattern pattern = Pattern.compile(characterClass);
         for (int octet = 0; octet < allowed.length; octet++) {
@@ -19,7 +19,7 @@ final class Alphabet {
         }
     }
 
-    /** Whether a text is not empty and has no other octets. */
+    /** Returns whether the text is non-empty and contains only allowed bytes. */
     boolean covers(AsciiString text) {
         byte[] bytes = text.array();
         int end = text.arrayOffset() + text.length();

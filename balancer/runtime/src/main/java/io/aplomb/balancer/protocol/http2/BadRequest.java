@@ -1,11 +1,11 @@
 package io.aplomb.balancer.protocol.http2;
 
-/** The event that a stream's handler gets in place of a request, to log and end it. */
+/** Event that a stream's handler receives instead of a request, so that it can log and end the request. */
 public enum BadRequest {
-    /** Its stream is to be reset: RFC 9113 section 8.1.1. */
+    /** The stream must be reset (RFC 9113 section 8.1.1). */
     RESET,
-    /** It is to be answered with 400, as HAProxy does for a bad method, scheme or authority. */
+    /** The response must be 400, as in HAProxy for an invalid method, scheme or authority. */
     ANSWER,
-    /** Its stream has ended in the read that brought it. */
+    /** The stream was aborted in the same read that opened it. */
     ABORTED
 }

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.ReferenceCountUtil;
 
-/** A stream that a client has opened: its handler reads the request and writes the response. */
+/** HTTP/2 stream opened by a client. Its handler reads the request and writes the response. */
 final class ClientStream extends FramedStream {
 
     private final ClientStreams connection;
@@ -20,16 +20,16 @@ final class ClientStream extends FramedStream {
     private boolean schemeHttp;
     private boolean bodySkipped;
 
-    /** The request has no form in HTTP/1.1: its handler gets none of its bytes. */
+    /** Whether the request cannot be expressed in HTTP/1.1, so that the handler gets none of it. */
     private boolean unfit;
 
-    /** The handler is through with it, and would take further input for another request. */
+    /** Whether the handler has finished and would treat further input as a new request. */
     private boolean done;
 
-    /** Its head was no stream error. */
+    /** Whether the head was accepted without a stream error. */
     private boolean accepted;
 
-    /** The channel is open only to bound the wait for the client's END_STREAM. */
+    /** Whether the channel stays open only to limit the wait for the client's END_STREAM. */
     private boolean closesChannel;
 
     ClientStream(ClientStreams connection, StreamChannel channel) {
@@ -41,7 +41,7 @@ final class ClientStream extends FramedStream {
         rejected = true;
     }
 
-    /** Without an authority the request's text does not tell. */
+    /** Returns whether {@code :scheme} is http, which the translated request does not show if it has no authority. */
     boolean isSchemeHttp() {
         return schemeHttp;
     }
@@ -80,10 +80,7 @@ final class ClientStream extends FramedStream {
         return !done && !unfit && (!connection.isClosing() || isDraining());
     }
 
-    /**
-     * Whether both messages are whole, and the handler still passes the request on to a server that
-     * has answered early. That needs no connection to the client.
-     */
+    /** Returns whether both messages are complete but the handler is still forwarding the request to a server that responded early. That does not require the client connection. */
     boolean isDraining() {
         return !done && isEndSent() && incoming().isEnded();
     }
@@ -115,7 +112,7 @@ final class ClientStream extends FramedStream {
                 : source.isEndDue() || (bodySkipped && !relaysHeadOnly());
     }
 
-    /** Each head is written whole. False if they have to wait. */
+    /** Sends the response heads, each of which arrives in one buffer. Returns false if they must wait. */
     private boolean sendHeads(ByteBuf bytes) {
         while (!isHeadSent() && !isClosed() && bytes.isReadable()) {
             if (!connection.isWritable()) {
@@ -132,7 +129,7 @@ final class ClientStream extends FramedStream {
             if (head.status() < 200 && kind != BodyKind.TUNNEL) {
                 connection.writer().headers(id(), connection.encoder(), false);
             } else {
-                // gRPC tells errors by a head that ends its stream.
+                // gRPC signals errors with a head that ends the stream.
                 boolean empty =
                         relaysHeadOnly() && bytes.readableBytes() == IncomingText.LAST_CHUNK_BYTES;
                 sendHead(empty ? BodyKind.NONE : kind, head.contentLength());
@@ -141,14 +138,14 @@ final class ClientStream extends FramedStream {
         return true;
     }
 
-    // ---- the end
+    // ---- closing
 
-    /** The handler has written {@link EndOfOutput#REUSABLE}, which may wait behind the response. */
+    /** Records that the handler wrote {@link EndOfOutput#REUSABLE}, which may be queued behind the response. */
     void handlerDone() {
         done = true;
     }
 
-    /** The whole response is sent: the channel is free, unless the client has not finished. */
+    /** Frees the channel after the whole response is sent, unless the client has not finished. */
     private void release() {
         sendEnd();
         ReferenceCountUtil.release(incoming().take());
@@ -169,7 +166,7 @@ final class ClientStream extends FramedStream {
         }
     }
 
-    /** A request that its handler has not seen is logged and counted all the same. */
+    /** Resets the stream. A request that the handler has not seen is still logged and counted. */
     @Override
     void fail(Http2Error error) {
         if (error == Http2Error.PROTOCOL_ERROR && !accepted) {
@@ -192,7 +189,8 @@ final class ClientStream extends FramedStream {
             reset(Http2Error.ENHANCE_YOUR_CALM);
             connection.fail(Http2Error.ENHANCE_YOUR_CALM);
         } else if (isEndSent()) {
-            // RFC 9113 section 8.1: the response is whole and the rest of the request not wanted.
+            // RFC 9113 section 8.1: the response is complete and the rest of the request is not
+            // needed.
             reset(Http2Error.NO_ERROR);
         } else {
             reset(isHeadSent() ? Http2Error.INTERNAL_ERROR : Http2Error.CANCEL);

@@ -33,17 +33,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client's HTTP/2 connection: has each of its streams served as an exchange of HTTP/1.1, and ends
- * when there is none for too long. A channel whose exchange went well serves a later stream, with
- * its handler and all that this has allocated; the handler closes it when none comes.
- */
+/** Handler of a client's HTTP/2 connection. It serves each stream as an HTTP/1.1 exchange and closes the connection when it has been idle too long. After a successful exchange, the channel and its handler are reused for a later stream; the handler closes the channel if none arrives. Confined to one event loop. */
 public final class ClientStreams extends Multiplexer implements LiveSession, Entrance.Door {
 
-    /**
-     * For the client to close after GOAWAY: what it sent to a closed socket would cut its last
-     * response.
-     */
+    /** Time for the client to close after GOAWAY. Data that it sent to a closed socket would cause a reset that truncates its last response. */
     private static final long LINGER_MS = 1_000;
 
     private final Loop loop;
@@ -65,19 +58,19 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     private Stream session;
 
-    /** Where the connection came in; its place there is given back at the end. */
+    /** The entry point at which the connection holds a slot until it ends. */
     private Entrance entrance;
 
-    /** The same for streams, who take no place of their own. */
+    /** The entry point for streams, which hold no slot of their own. */
     private Entrance inside;
 
-    /** Streams that may still be opened: {@code tune.h2.fe.max-total-streams}. */
+    /** Number of streams that may still be opened ({@code tune.h2.fe.max-total-streams}). */
     private int streamsLeft;
 
-    /** The last stream that was taken under an earlier configuration. */
+    /** Id of the last stream accepted under an earlier configuration. */
     private int lastOutdatedId;
 
-    /** The last stream that is served, as GOAWAY has told it. */
+    /** Id of the last stream that is served, as announced in GOAWAY. */
     private int lastAllowedId = Integer.MAX_VALUE;
 
     private int highestResetId;
@@ -104,19 +97,14 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         this.floods = new FloodGuard(loop.nowMs());
         this.streamsLeft =
                 tuning.maxTotalStreams() > 0 ? tuning.maxTotalStreams() : Integer.MAX_VALUE;
-        // Rules may have made a head larger than any that is accepted from outside.
+        // Rules may have made a head larger than the limit for received heads.
         HeadLimits written = new HeadLimits(HeadLimits.LARGEST_HEAD_BYTES, 0, Short.MAX_VALUE);
         this.responseHead = new HttpHead(written);
         this.responseParser = HeadParser.ofResponses(written, Compliance.RELAXED);
         reader().expectPreface();
     }
 
-    /**
-     * Takes a connection over: see {@link io.aplomb.balancer.protocol.http1.Multiplexing}.
-     *
-     * @param exchanges makes what serves streams one after the other, from its entrance and the
-     *     connection's facts
-     */
+    /** Takes over a connection; see {@link io.aplomb.balancer.protocol.http1.Multiplexing}. @param exchanges creates a handler that serves streams in sequence, from the entry point and the connection's state */
     public static void takeOver(
             ChannelHandlerContext former,
             Entrance entrance,
@@ -149,10 +137,10 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     @Override
     void onUnknownHeaders(int id, FieldBlock fields, boolean end) throws Http2Exception {
         if (id % 2 == 0) {
-            throw new Http2Exception(Http2Error.PROTOCOL_ERROR, "an even stream");
+            throw new Http2Exception(Http2Error.PROTOCOL_ERROR, "client opened an even stream id");
         }
         if (id <= lastStreamId()) {
-            // Trailers may have been under way when we reset their stream.
+            // Trailers may have been in flight when their stream was reset.
             if (id > highestResetId) {
                 throw new Http2Exception(Http2Error.STREAM_CLOSED);
             }
@@ -200,7 +188,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         }
     }
 
-    /** With streams, their lines tell of it. */
+    /** Logs a connection error, unless there are streams, whose own log lines report it. */
     @Override
     void onConnectionError() {
         if (streamCount() == 0 && !isClosing()) {
@@ -221,7 +209,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     @Override
     void frameRead(byte type) throws Http2Exception {
         super.frameRead(type);
-        // It gets no answer, and any number may be due for what was sent long ago.
+        // WINDOW_UPDATE needs no reply, and any number may arrive for data sent long ago.
         if (type != Http2FrameTypes.WINDOW_UPDATE) {
             floods.frame(loop.nowMs());
         }
@@ -242,9 +230,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     // ---- streams and their channels
 
-    /**
-     * A handler outlives its stream while a server that has answered takes the rest of the request.
-     */
+    /** Also limits busy channels, since a handler outlives its stream while it finishes uploading to a server that responded early. */
     private boolean isFull() {
         return streamCount() >= maxStreams() || channels.size() - spare.size() > 2L * maxStreams();
     }
@@ -255,7 +241,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         return channel;
     }
 
-    /** The channel of a closed stream may serve another. */
+    /** Keeps the channel of a closed stream for reuse, if possible. */
     void keepChannelOf(ClientStream stream) {
         if (stream.id() > lastOutdatedId && !disconnected) {
             spare.push(stream.channel());
@@ -280,7 +266,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         armIfIdle();
     }
 
-    /** As on a kept connection of HTTP/1.1, each request is answered by the newest. */
+    /** Switches to the newest configuration for each request, as on an HTTP/1.1 keep-alive connection. */
     private void takeNewestConfiguration() {
         Entrance newest = entrance.newest();
         if (newest != entrance) {
@@ -296,7 +282,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         }
     }
 
-    /** Reads a head that a handler wrote, valid until the next call; null if it is none. */
+    /** Parses a head that a handler wrote. The result is valid until the next call, or null if parsing fails. */
     @Nullable HttpHead parseResponse(ByteBuf bytes) {
         responseParser.reset();
         return responseParser.parse(bytes, responseHead) == HeadParser.Result.COMPLETE
@@ -333,10 +319,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         }
     }
 
-    /**
-     * RFC 9113 section 6.8: the client is to open no more streams, but those on their way are
-     * served.
-     */
+    /** Sends the first GOAWAY of a graceful shutdown (RFC 9113 section 6.8). The client must open no more streams, but those in flight are served. */
     private void warn() {
         if (!warned && !leaving) {
             warned = true;
@@ -354,7 +337,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         }
     }
 
-    /** The client has {@code timeout client} to take what was written. */
+    /** Closes after pending writes, allowing the client {@code timeout client} to read them. */
     private void close() {
         loop.armIn(idle, Math.max(LINGER_MS, entrance.frontend().config().timeouts().clientMs()));
         closeAfterFlush();
@@ -394,7 +377,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         endIfDrained();
     }
 
-    /** It counts against {@code maxconn} as long as any of its requests goes on. */
+    /** Releases the {@code maxconn} slot once the connection is closed and all its requests have ended. */
     private void endIfDrained() {
         if (disconnected && channels.isEmpty()) {
             session.close();
@@ -422,7 +405,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     @Override
     public void endWhenIdle() {
         if (!greeted) {
-            // It cannot be told yet, and its first request may be on its way.
+            // GOAWAY cannot be sent yet, and the first request may be in flight.
             streamsLeft = 1;
             return;
         }
@@ -434,7 +417,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     @Override
     public void shutDownIfOn(ServerRuntime server, ErrorKind reason) {
-        // Its streams are asked themselves.
+        // Each stream receives this call separately.
     }
 
     @Override
@@ -447,7 +430,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         fail(Http2Error.NO_ERROR);
     }
 
-    // ---- Entrance.Door, as streams see it
+    // ---- admission, as seen by streams
 
     @Override
     public Entrance newest(Entrance former) {
@@ -461,11 +444,11 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     @Override
     public void taken() {
-        // The connection has its place.
+        // The connection already holds the slot.
     }
 
     @Override
     public void left() {
-        // The connection keeps its place.
+        // The connection keeps its slot.
     }
 }

@@ -12,13 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The decoded fields of a HEADERS frame, checked so that each stays one field in HTTP/1.1 (RFC 9113
- * sections 8.2 and 8.3). One object is filled again for each frame of a connection. Pure.
- */
+/** Decoded fields of a HEADERS frame, validated so that each remains a single field in HTTP/1.1 (RFC 9113 sections 8.2 and 8.3). One instance is refilled for every frame of a connection. Performs no I/O. */
 final class FieldBlock {
 
-    /** What belongs to one hop of HTTP/1.1 and has no place in HTTP/2: section 8.2.2. */
+    /** Connection-specific HTTP/1.1 fields, which HTTP/2 forbids (section 8.2.2). */
     static final List<String> CONNECTION_SPECIFIC =
             List.of("connection", "keep-alive", "proxy-connection", "transfer-encoding", "upgrade");
 
@@ -33,7 +30,7 @@ final class FieldBlock {
     private static final Pseudo[] PSEUDO = Pseudo.values();
     private static final int SEPARATOR_BYTES = 4;
 
-    /** So many cannot overflow a long. */
+    /** This many digits cannot overflow a long. */
     private static final int MAX_DIGITS = 18;
 
     /** The pseudo-header fields. */
@@ -95,7 +92,7 @@ final class FieldBlock {
             }
         }
         if (name.equals(HOST) && isRequest() && names.contains(HOST)) {
-            return true; // the first one counts
+            return true; // keep only the first
         }
         names.add(name);
         values.add(value);
@@ -106,7 +103,7 @@ final class FieldBlock {
         return pseudo.containsKey(Pseudo.METHOD);
     }
 
-    /** The decoder has left fields out. */
+    /** Marks the block as malformed because the decoder omitted fields. */
     void truncated() {
         malformed = true;
     }
@@ -123,20 +120,17 @@ final class FieldBlock {
         return pseudo.size();
     }
 
-    /** The declared length in bytes, or -1. */
+    /** Returns the declared length in bytes, or -1. */
     long contentLength() {
         return contentLength;
     }
 
-    /** About how many bytes all fields take as lines. */
+    /** Returns the approximate size of all fields as HTTP/1.1 lines. */
     int textBytes() {
         return textBytes;
     }
 
-    /**
-     * Writes a line for each regular field but those of one name; cookies are joined (section
-     * 8.2.3).
-     */
+    /** Writes a line for each regular field except those named {@code omitted}. Cookies are joined (section 8.2.3). */
     void writeLines(@Nullable AsciiString omitted, ByteBuf out) {
         int firstCookie = -1;
         for (int i = 0; i < names.size(); i++) {
@@ -159,7 +153,7 @@ final class FieldBlock {
         out.writeShort(CRLF);
     }
 
-    /** The fields as trailer lines, each with its CRLF; null if they may not be trailers. */
+    /** Returns the fields as trailer lines, each with its CRLF, or null if they are not valid trailers. */
     @Nullable String asTrailers() {
         if (malformed || !pseudo.isEmpty() || contentLength >= 0 || names.contains(HOST)) {
             return null;
@@ -180,7 +174,7 @@ final class FieldBlock {
         return out.writeBytes(text.array(), text.arrayOffset(), text.length());
     }
 
-    /** The value of decimal digits; -1 for anything else. */
+    /** Parses a decimal number. Returns -1 if the text is not one. */
     static long number(AsciiString digits) {
         long number = 0;
         for (int i = 0; i < digits.length(); i++) {
@@ -193,7 +187,7 @@ final class FieldBlock {
         return digits.isEmpty() ? -1 : number;
     }
 
-    /** A token without capitals that HTTP/2 allows. */
+    /** Returns whether the name is a lower-case token that HTTP/2 allows. */
     private static boolean isName(AsciiString name) {
         for (int i = 0; i < CONNECTION_SPECIFIC.size(); i++) {
             if (name.contentEquals(CONNECTION_SPECIFIC.get(i))) {

@@ -11,13 +11,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Encodes heads and trailers of HTTP/1.1 as field blocks (RFC 9113 section 8.3, RFC 7541), straight
- * from their bytes. Like HAProxy it uses the static table only and no Huffman code: that is cheap,
- * and the size of one client's request tells nothing of another's (RFC 7541 section 7.1). Pure.
- *
- * <p>Each call replaces the block before it.
- */
+/** Encoder of HTTP/1.1 heads and trailers into HPACK field blocks (RFC 9113 section 8.3, RFC 7541), directly from their bytes. Like HAProxy, it uses only the static table and no Huffman coding. This is cheap, and the size of one client's request reveals nothing about another's (RFC 7541 section 7.1). <p>Each call overwrites the previous block. Performs no I/O. */
 final class FieldEncoder {
 
     // Indexes of RFC 7541 appendix A.
@@ -48,7 +42,7 @@ final class FieldEncoder {
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int FIRST_CAPACITY_BYTES = 256;
 
-    /** By the length of their names. */
+    /** Static table and dropped names, indexed by name length. */
     private static final Known[][] KNOWN = known();
 
     private record Known(FieldName name, int index) {}
@@ -88,12 +82,12 @@ final class FieldEncoder {
         return length;
     }
 
-    /** The peer has limited its table, which the next block must confirm: RFC 7541 section 4.2. */
+    /** Records that the peer limited its table size, which the next block must confirm (RFC 7541 section 4.2). */
     void tableSizeChanged() {
         owesTableSize = true;
     }
 
-    /** An upgrade is agreed to with 200: RFC 8441 section 5. */
+    /** Encodes a response. An accepted upgrade becomes status 200 (RFC 8441 section 5). */
     void response(HttpHead head) {
         begin();
         if (head.status() == SWITCHING_PROTOCOLS || head.status() == 200) {
@@ -109,11 +103,7 @@ final class FieldEncoder {
         }
     }
 
-    /**
-     * An upgrade becomes an extended CONNECT: RFC 8441 section 5.
-     *
-     * @param scheme for a target that names none
-     */
+    /** Encodes a request. An upgrade becomes an extended CONNECT (RFC 8441 section 5). @param scheme the scheme for a target that has none */
     void request(HttpHead head, String scheme) {
         begin();
         boolean upgrade = head.isUpgrade();
@@ -130,7 +120,7 @@ final class FieldEncoder {
         }
     }
 
-    /** From lines that each have their CRLF. */
+    /** Encodes trailers from CRLF-terminated lines. */
     void trailers(String lines) {
         begin();
         for (String line : lines.split("\r\n")) {
@@ -142,11 +132,7 @@ final class FieldEncoder {
         }
     }
 
-    /**
-     * A target in origin form keeps its Host field.
-     *
-     * @return whether an authority was written
-     */
+    /** Encodes the target's pseudo-header fields. An origin-form target keeps its Host field. @return whether an authority was written */
     private boolean target(HttpHead head, String defaultScheme) {
         if (head.methodToken() == HttpMethod.CONNECT) {
             field(AUTHORITY, head.target());
@@ -233,7 +219,7 @@ final class FieldEncoder {
         length += count;
     }
 
-    /** RFC 7541 section 5.1; the prefix is given as its largest value. */
+    /** Encodes an integer (RFC 7541 section 5.1). {@code prefix} is the largest value that fits in the prefix. */
     private void integer(int value, int prefix) {
         octet(Math.min(value, prefix));
         if (value >= prefix) {

@@ -1,12 +1,9 @@
 package io.aplomb.balancer.protocol.http2;
 
-/**
- * Bounds the work that a client can cause without being served (RFC 9113 section 10.5), by two
- * token buckets which time and useful traffic refill. Pure.
- */
+/** Limit on the unproductive work that a client can cause (RFC 9113 section 10.5). Uses two token buckets, refilled by time and by useful traffic. Performs no I/O. */
 final class FloodGuard {
 
-    /** Twice what a browser can cancel when it leaves a page. */
+    /** Twice the number of streams that a browser can cancel when it leaves a page. */
     static final int RESET_BURST = 200;
 
     static final int FRAME_BURST = 1_000;
@@ -14,7 +11,7 @@ final class FloodGuard {
     private static final int MS_PER_RESET = 150;
     private static final int MS_PER_FRAME = 10;
 
-    /** The frame itself, and the PING or PRIORITY that clients send along with it. */
+    /** Covers the frame itself and the PING or PRIORITY frames that clients send with it. */
     private static final int FRAMES_PER_PROGRESS = 4;
 
     private final Bucket resets;
@@ -25,22 +22,22 @@ final class FloodGuard {
         frames = new Bucket(FRAME_BURST, MS_PER_FRAME, nowMs);
     }
 
-    /** The client has reset a stream, or made us reset one. */
+    /** Records a stream reset that the client sent or provoked. */
     void reset(long nowMs) {
         resets.take(nowMs);
     }
 
-    /** A frame has come. */
+    /** Records a received frame. */
     void frame(long nowMs) {
         frames.take(nowMs);
     }
 
-    /** A stream has begun, or bytes of a body have passed in either direction. */
+    /** Records that a stream was opened or body bytes were transferred in either direction. */
     void progress() {
         frames.give(FRAMES_PER_PROGRESS);
     }
 
-    /** A stream has got its whole response. */
+    /** Records that a stream received its complete response. */
     void served() {
         resets.give(1);
     }
@@ -49,7 +46,7 @@ final class FloodGuard {
         return resets.isOverdrawn(nowMs) || frames.isOverdrawn(nowMs);
     }
 
-    /** Kept as the time at which it will be full again. */
+    /** Token bucket, represented by the time at which it will be full again. */
     private static final class Bucket {
         private final long capacityMs;
         private final long tokenMs;

@@ -20,10 +20,7 @@ import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Cuts a connection's input into frames, has Netty decode them, and tells the {@link Multiplexer}.
- * It keeps at most one incomplete frame and one incomplete field block.
- */
+/** Splits a connection's input into frames, decodes them with Netty, and passes them to the {@link Multiplexer}. Buffers at most one incomplete frame and one incomplete field block. */
 final class FrameReader extends Http2FrameAdapter {
 
     private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
@@ -42,7 +39,7 @@ final class FrameReader extends Http2FrameAdapter {
         this.frames = new DefaultHttp2FrameReader(decoder);
         try {
             frames.maxFrameSize(tuning.maxFrameBytes());
-            // Until a peer has our SETTINGS it may count on the default.
+            // The peer may rely on the default size until it receives our SETTINGS.
             decoder.maxHeaderTableSize(
                     Math.max(tuning.headerTableBytes(), Http2CodecUtil.DEFAULT_HEADER_TABLE_SIZE));
         } catch (Http2Exception outOfRange) {
@@ -50,16 +47,12 @@ final class FrameReader extends Http2FrameAdapter {
         }
     }
 
-    /** The peer is a client: RFC 9113 section 3.4. */
+    /** Requires the client connection preface before the first frame (RFC 9113 section 3.4). */
     void expectPreface() {
         awaitsPreface = true;
     }
 
-    /**
-     * Takes bytes over and reads the frames that are complete.
-     *
-     * @throws Http2Exception for a connection error
-     */
+    /** Takes ownership of the bytes and reads all complete frames. @throws Http2Exception for a connection error */
     void read(ChannelHandlerContext ctx, ByteBuf bytes) throws Http2Exception {
         ByteBuf in = Input.append(input, bytes);
         input = null;
@@ -115,7 +108,8 @@ final class FrameReader extends Http2FrameAdapter {
         try {
             frames.readFrame(ctx, in.readSlice(frameBytes), this);
         } catch (Http2Exception.StreamException error) {
-            // After others a field block may be left undecoded, and the table out of step.
+            // Other stream errors may leave a field block undecoded and the HPACK table out of
+            // sync.
             if (type != Http2FrameTypes.WINDOW_UPDATE) {
                 throw error;
             }
@@ -192,9 +186,7 @@ final class FrameReader extends Http2FrameAdapter {
         connection.onWindowUpdate(stream, bytes);
     }
 
-    /**
-     * Netty's HPACK decoder, filling {@link #fields} instead of a new hash table for each block.
-     */
+    /** Netty's HPACK decoder, adapted to fill {@link #fields} instead of a new hash table for each block. */
     private final class Decoder extends DefaultHttp2HeadersDecoder {
         private final Http2Headers sink =
                 new DefaultHttp2Headers(false, 0) {
@@ -219,7 +211,7 @@ final class FrameReader extends Http2FrameAdapter {
             try {
                 return super.decodeHeaders(stream, block);
             } catch (Http2Exception.HeaderListSizeException tooLarge) {
-                // Thrown after the whole block: the table is in step.
+                // Thrown after the whole block is decoded, so the HPACK table is still in sync.
                 fields.truncated();
                 return sink;
             }

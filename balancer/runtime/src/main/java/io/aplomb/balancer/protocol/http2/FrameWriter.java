@@ -13,13 +13,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gathers the frames (RFC 9113 section 6) of all streams in one buffer until the next flush, so
- * that those of a loop's round share one TLS record and one system call.
- */
+/** Writer that batches the frames (RFC 9113 section 6) of all streams in one buffer until the next flush, so that the frames of one loop iteration share a TLS record and a system call. */
 final class FrameWriter extends ChannelOutboundHandlerAdapter {
 
-    /** What every peer takes; longer frames would only make other streams wait. */
+    /** The size that every peer accepts; longer frames would only delay other streams. */
     static final int MAX_PAYLOAD_BYTES = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
 
     private static final int FIRST_CAPACITY_BYTES = 2_048;
@@ -30,22 +27,19 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
     private @Nullable ByteBuf gathered;
     private boolean flushAsked;
 
-    /** The stream of the last gathered frame if that is DATA, else 0; and where it begins. */
+    /** Stream id of the last buffered frame if it is DATA, otherwise 0. The next field is that frame's offset. */
     private int lastDataStream;
 
     private int lastFrameIndex;
     private int backlog;
 
-    /**
-     * @param behind the handler before which it will stand
-     * @param flusher flushes a context, now or soon
-     */
+    /** Creates a writer. @param behind the context of the handler before which the writer is inserted @param flusher flushes a context, immediately or soon */
     FrameWriter(ChannelHandlerContext behind, Consumer<ChannelHandlerContext> flusher) {
         this.behind = behind;
         this.flusher = flusher;
     }
 
-    /** How many frames were written since the socket last had room. */
+    /** Returns the number of frames written since the socket was last writable. */
     int backlog() {
         return backlog;
     }
@@ -65,9 +59,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
                 .writeBytes(block.array(), at, rest);
     }
 
-    /**
-     * Reads so many bytes into one frame: the stream's last, if that is still here and has room.
-     */
+    /** Writes {@code count} bytes as DATA, extending the stream's last frame if it is still buffered and has room. */
     void data(int stream, ByteBuf source, int count) {
         if (gathered != null
                 && lastDataStream == stream
@@ -80,7 +72,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
         lastDataStream = stream;
     }
 
-    /** With an empty DATA, alone; or with the stream's last one if that is still here. */
+    /** Sends END_STREAM on the stream's last DATA frame if that is still buffered and {@code alone} is false, otherwise on an empty frame. */
     void endStream(int stream, boolean alone) {
         if (!alone && gathered != null && lastDataStream == stream) {
             gathered.setByte(lastFrameIndex + FLAGS_OFFSET, Http2Flags.END_STREAM);
@@ -121,7 +113,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
                 .writeInt((int) error.code());
     }
 
-    /** Writes the header of a frame, and returns where its payload goes. */
+    /** Writes a frame header and returns the buffer for its payload. */
     private ByteBuf frame(byte type, int flags, int stream, int payloadBytes) {
         if (gathered != null && gathered.readableBytes() + payloadBytes > MAX_PAYLOAD_BYTES) {
             handOver();
@@ -136,7 +128,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
         return gathered.writeInt(payloadBytes << 8 | type).writeByte(flags).writeInt(stream);
     }
 
-    /** Writes what was gathered to the channel, without flushing it. */
+    /** Writes the buffered frames to the channel without flushing. */
     void handOver() {
         ByteBuf frames = gathered;
         gathered = null;
@@ -147,7 +139,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
         }
     }
 
-    /** Has what was gathered sent with the rest of this round. */
+    /** Schedules a flush for the end of this loop iteration. */
     void flushSoon() {
         if (behind.isRemoved()) {
             handOver();
@@ -160,7 +152,7 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
     @Override
     public void flush(ChannelHandlerContext ctx) {
         flushAsked = false;
-        // For a peer that does not read, small frames go on sharing their buffer.
+        // While the peer is not reading, keep packing small frames into the same buffer.
         if (backlog == 0 || ctx.channel().isWritable() || isFull()) {
             handOver();
         }

@@ -11,11 +11,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One stream (RFC 9113 section 5.1). Towards its connection it speaks frames, towards its channel
- * the bytes of one HTTP/1.1 exchange. It is closed when both directions have ended or either side
- * resets it; its channel may still have bytes to read then.
- */
+/** One HTTP/2 stream (RFC 9113 section 5.1). It translates between the frames of its connection and the bytes of one HTTP/1.1 exchange on its channel. It closes when both directions have ended or either side resets it; its channel may still have unread bytes then. */
 abstract sealed class FramedStream permits ClientStream, ServerStream {
 
     private final Multiplexer connection;
@@ -23,13 +19,13 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     private final IncomingText incoming;
     private final BodyReader outgoing = new BodyReader();
 
-    /** 0 while it is idle. */
+    /** The stream id, or 0 while the stream is idle. */
     private int id;
 
     private long sendWindowBytes;
     private long uncreditedBytes;
 
-    /** Payload that {@link #outgoing} has found and that had no room yet. */
+    /** Payload bytes that {@link #outgoing} has located but flow control has not yet allowed. */
     private int unsentBytes;
 
     private boolean headSent;
@@ -39,10 +35,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     private boolean unprocessed;
     private boolean endedWithHead;
 
-    /** The handler is to be told, after the last bytes, that no more come. */
+    /** Whether the handler must be notified of the end of input after the last bytes. */
     private boolean owesShutdown;
 
-    /** The stream whose message this one sends on, and the one that sends this one's on. */
+    /** The stream whose message this one forwards ({@code source}), and the one that forwards this stream's message ({@code sink}). */
     private @Nullable FramedStream source;
 
     private @Nullable FramedStream sink;
@@ -53,35 +49,33 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         this.incoming = new IncomingText(channel.alloc());
     }
 
-    // ---- where the two ends differ
+    // ---- differences between client and server streams
 
-    /** Adds a head to the {@link #incoming} text; false if it is malformed. */
+    /** Appends a head to the {@link #incoming} text. Returns false if it is malformed. */
     abstract boolean readHead(FieldBlock fields, boolean end);
 
-    /** Sends what the handler wrote; false if it has to be offered again. */
+    /** Sends a message that the handler wrote. Returns false if it must be offered again later. */
     abstract boolean send(Object message);
 
-    /** Whether the handler may see the incoming text now. */
+    /** Returns whether the incoming text may be delivered to the handler now. */
     boolean mayDeliver() {
         return true;
     }
 
-    /**
-     * Whether its message is whole in the form of HTTP/1.1, and END_STREAM is worth waiting for.
-     */
+    /** Returns whether the incoming message is complete as HTTP/1.1 and only END_STREAM is outstanding. */
     boolean isEndDue() {
         return !closed && incoming.lacksOnlyEnd();
     }
 
-    /** Whether our direction stays open though the message is whole. */
+    /** Returns whether to delay our END_STREAM although the outgoing message is complete. */
     boolean holdsEnd() {
         return false;
     }
 
-    /** Tells the handler that the stream has ended before its time. */
+    /** Notifies the handler that the stream ended prematurely. */
     abstract void onAborted();
 
-    /** The handler has closed the channel of an open stream: tells the peer. */
+    /** Notifies the peer that the handler closed the channel of an open stream. */
     abstract void onAbandoned();
 
     // ---- state
@@ -126,7 +120,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         return source;
     }
 
-    /** Whether what it sends came as one HEADERS frame. */
+    /** Returns whether the forwarded message arrived as a single HEADERS frame. */
     final boolean relaysHeadOnly() {
         return source != null && source.endedWithHead;
     }
@@ -142,7 +136,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         }
     }
 
-    /** A stream error of the peer's: section 5.4.2. */
+    /** Handles a stream error caused by the peer (section 5.4.2). */
     void fail(Http2Error error) {
         if (!closed) {
             connection.glitch();
@@ -157,9 +151,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         }
     }
 
-    /**
-     * @param refused whether the peer says that it has not acted on it: section 8.7
-     */
+    /** Aborts the stream. @param refused whether the peer states that it did not process the stream (section 8.7) */
     final void abort(boolean refused) {
         unprocessed = refused;
         abort();
@@ -169,7 +161,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         return unprocessed;
     }
 
-    /** It is reset, or its connection is gone. */
+    /** Closes the stream after a reset or the loss of its connection. */
     final void abort() {
         if (!closed) {
             aborted = true;
@@ -191,7 +183,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
 
     void onHeaders(FieldBlock fields, boolean end) throws Http2Exception {
         if (incoming.isEnded() || (incoming.hasHead() && !end)) {
-            throw new Http2Exception(Http2Error.PROTOCOL_ERROR, "HEADERS out of place");
+            throw new Http2Exception(Http2Error.PROTOCOL_ERROR, "unexpected HEADERS frame");
         }
         if (incoming.hasHead()) {
             String trailers = fields.asTrailers();
@@ -233,13 +225,13 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         }
     }
 
-    /** Nothing more will come, whether the message is whole or not. */
+    /** Ends the input, whether or not the message is complete. */
     final void shutDownInput() {
         owesShutdown = true;
         connection.markReadable(this);
     }
 
-    /** Gives the handler what has come, unless it has paused, and the peer credit for it. */
+    /** Delivers the received text to the handler and credits the peer's window, unless reading is paused. */
     void deliver() {
         if (!channel.isReading() || !mayDeliver()) {
             return;
@@ -262,7 +254,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
 
     // ---- output
 
-    /** Moves the window that the peer grants; false if that overflows it. */
+    /** Adjusts the send window. Returns false if it overflows. */
     final boolean widen(int bytes) {
         sendWindowBytes += bytes;
         if (unsentBytes > 0 && sendWindowBytes > 0) {
@@ -271,9 +263,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         return sendWindowBytes <= Integer.MAX_VALUE;
     }
 
-    /**
-     * Sends the block in the connection's encoder as the final head, before a body of that kind.
-     */
+    /** Sends the connection encoder's current block as the final head, followed by a body of the given kind. */
     final void sendHead(BodyKind kind, long lengthBytes) {
         headSent = true;
         outgoing.begin(kind, lengthBytes, Compliance.RELAXED);
@@ -282,7 +272,8 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         endSent = kind == BodyKind.NONE && !endedLater && !holdsEnd();
         connection.writer().headers(id, connection.encoder(), endSent);
         if (kind == BodyKind.TUNNEL && endedWithHead) {
-            // Told before the tunnel was there, the handler would have given the request up.
+            // Had the end of input been signaled before the tunnel existed, the handler would have
+            // aborted the request.
             owesShutdown = true;
             channel.deliverLater();
         }
@@ -290,10 +281,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         closeIfEnded();
     }
 
-    /**
-     * Sends as much of a body in the framing of HTTP/1.1 as there is room for; false if some is
-     * left.
-     */
+    /** Sends as much of an HTTP/1.1-framed body as flow control allows. Returns false if some remains. */
     final boolean sendBody(ByteBuf bytes) {
         while (headSent && !endSent && !closed) {
             if (unsentBytes == 0) {
@@ -325,7 +313,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         }
     }
 
-    /** Ends our direction, unless that would make a cut body look whole. */
+    /** Sends END_STREAM, unless that would make a truncated body look complete. */
     final void sendEnd() {
         if (!headSent || endSent || closed || unsentBytes > 0 || !outgoing.isCompleteAtClose()) {
             return;
@@ -333,7 +321,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         endSent = true;
         String trailers = relayedTrailers().isEmpty() ? outgoing.trailers() : relayedTrailers();
         if (trailers.isEmpty()) {
-            // As by HAProxy, a last chunk and the end of a tunnel are frames of their own.
+            // As in HAProxy, the last chunk and the end of a tunnel get their own frame.
             boolean alone =
                     outgoing.kind() == BodyKind.TUNNEL
                             || (outgoing.kind() == BodyKind.CHUNKED && source == null);

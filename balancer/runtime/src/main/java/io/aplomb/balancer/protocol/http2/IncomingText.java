@@ -6,22 +6,19 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What has come on a stream and is not passed on yet, in the form of HTTP/1.1. No byte gets into it
- * that the framing of its head does not cover (RFC 9113 section 8.1.1). Pure.
- */
+/** Buffer of a stream's received but undelivered data, in HTTP/1.1 format. It admits no byte that the head's framing does not cover (RFC 9113 section 8.1.1). Performs no I/O. */
 final class IncomingText {
 
-    /** The last chunk without trailers. */
+    /** Size of the last chunk without trailers. */
     static final int LAST_CHUNK_BYTES = 5;
 
-    /** For a start line, the fields that are added, or the framing of a chunk. */
+    /** Extra capacity for a start line, added fields or chunk framing. */
     private static final int ROOM_BYTES = 128;
 
     private final ByteBufAllocator allocator;
     private @Nullable ByteBuf text;
 
-    /** Null before the final head. */
+    /** The body framing, or null before the final head. */
     private @Nullable BodyKind body;
 
     private long remainingBytes;
@@ -32,7 +29,7 @@ final class IncomingText {
         this.allocator = allocator;
     }
 
-    /** Where about so many more bytes are to be written. */
+    /** Returns the buffer to append to, sized for about {@code bytes} more. */
     ByteBuf buffer(int bytes) {
         if (text == null) {
             text = allocator.ioBuffer(bytes + ROOM_BYTES);
@@ -40,7 +37,7 @@ final class IncomingText {
         return text;
     }
 
-    /** Ends the final head, whose lines were written to the {@link #buffer}. */
+    /** Terminates the final head, whose lines have been written to the {@link #buffer}. */
     void beginBody(BodyKind kind, long lengthBytes) {
         body = kind;
         remainingBytes = kind == BodyKind.LENGTH ? lengthBytes : -1;
@@ -50,9 +47,7 @@ final class IncomingText {
         buffer(0).writeShort(FieldBlock.CRLF);
     }
 
-    /**
-     * Copies data, or drops it where there can be no body; false if it makes the message malformed.
-     */
+    /** Appends data, or drops it if the message has no body. Returns false if it makes the message malformed. */
     boolean add(ByteBuf data) {
         int count = data.readableBytes();
         if (body == null || (body == BodyKind.LENGTH && count > remainingBytes)) {
@@ -72,7 +67,7 @@ final class IncomingText {
         return true;
     }
 
-    /** Ends it, with trailer lines or none; false if the message is incomplete. */
+    /** Ends the message with optional trailer lines. Returns false if it is incomplete. */
     boolean end(String trailerLines) {
         if (body == null || remainingBytes > 0) {
             return false;
@@ -100,17 +95,17 @@ final class IncomingText {
         return ended;
     }
 
-    /** Whether the body has its declared length, and only trailers or the end can follow. */
+    /** Returns whether the body has reached its declared length, so that only trailers or END_STREAM can follow. */
     boolean lacksOnlyEnd() {
         return body == BodyKind.LENGTH && remainingBytes == 0 && !ended;
     }
 
-    /** The trailer lines for which the text has no place, as its body has a length. */
+    /** Returns the trailers of a body with a Content-Length, which HTTP/1.1 framing cannot carry. */
     String trailers() {
         return trailers;
     }
 
-    /** Hands over what there is. */
+    /** Removes and returns the buffered text, or null. The caller must release it. */
     @Nullable ByteBuf take() {
         ByteBuf taken = text;
         text = null;

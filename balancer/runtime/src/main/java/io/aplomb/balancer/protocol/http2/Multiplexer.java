@@ -27,19 +27,10 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What both ends of an HTTP/2 connection do: keep its streams, its flow control (RFC 9113 section
- * 5.2) and its errors (section 5.4).
- *
- * <p>All frames of a read are taken in before any stream's handler sees them: a head and its body
- * arrive as one buffer, and a request that is reset at once reaches no server.
- *
- * <p>Input is bounded by the windows of the streams. That of the connection is kept wide open, as
- * by HAProxy, so that a stream which is not read holds up no other.
- */
+/** Logic shared by both ends of an HTTP/2 connection: streams, flow control (RFC 9113 section 5.2) and error handling (section 5.4). <p>All frames of a read are processed before any stream's handler sees them. A head and its body therefore arrive in one buffer, and a request that is reset immediately never reaches a server. <p>The stream windows bound the input. As in HAProxy, the connection window is kept wide open, so that an unread stream does not block the others. */
 abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
-    /** Frames that may pile up for a peer who asks for answers and does not read them. */
+    /** Maximum number of frames queued for a peer that provokes replies and does not read them. */
     private static final int MAX_BACKLOG = 10_000;
 
     private static final int DEFAULT_WINDOW_BYTES = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
@@ -51,10 +42,10 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     private final FieldEncoder encoder = new FieldEncoder();
     private final IntObjectMap<FramedStream> streams = new IntObjectHashMap<>();
 
-    /** Streams with something new for their handlers. */
+    /** Streams with undelivered input. */
     private final List<FramedStream> readable = new ArrayList<>();
 
-    /** Streams that wait to send, in the order of their turns. */
+    /** Streams waiting to send, in round-robin order. */
     private final SequencedSet<FramedStream> waiting = new LinkedHashSet<>();
 
     private @Nullable ChannelHandlerContext context;
@@ -65,18 +56,16 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     private int uncreditedBytes;
     private boolean creditDue;
 
-    /** What the first WINDOW_UPDATE of the connection adds. */
+    /** Extra increment in the connection's first WINDOW_UPDATE. */
     private int wideningBytes = Integer.MAX_VALUE - DEFAULT_WINDOW_BYTES;
 
-    /** The last stream that was told to be closed: its further DATA gets no answer. */
+    /** The last stream that was reset with STREAM_CLOSED. Its further DATA frames are ignored. */
     private int toldClosedId;
 
     private int glitches;
     private boolean closing;
 
-    /**
-     * @param flusher flushes a context, now or soon
-     */
+    /** Creates a multiplexer. @param flusher flushes a context, immediately or soon */
     Multiplexer(
             GlobalSettings.Http2 tuning,
             GlobalSettings.Http2.Side side,
@@ -88,35 +77,35 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         this.reader = new FrameReader(this, tuning, limits);
     }
 
-    // ---- where the two ends differ
+    // ---- differences between client and server connections
 
-    /** HEADERS have come for a stream that is not open. */
+    /** Handles HEADERS for a stream that is not open. */
     abstract void onUnknownHeaders(int id, FieldBlock fields, boolean end) throws Http2Exception;
 
     abstract void onGoAway(int lastId);
 
-    /** The peer has closed its side of the socket. */
+    /** Called when the peer has shut down its output. */
     abstract void onEndOfInput();
 
-    /** Tells the peer that no more streams are taken. */
+    /** Notifies the peer that no more streams are accepted. */
     abstract void goAway(Http2Error error);
 
-    /** A channel of this connection was closed. */
+    /** Called when a channel of this connection has closed. */
     abstract void channelClosed(StreamChannel channel);
 
-    /** For the statistics of its frontend or backend. */
+    /** Increments a counter of the frontend or backend. */
     void count(Counter counter) {}
 
-    /** The 24 octets with which a client begins have come. */
+    /** Called when the 24-byte client preface has arrived. */
     void onPreface() {}
 
-    /** The peer has broken the protocol, and the connection is about to end. */
+    /** Called when a protocol violation by the peer is about to close the connection. */
     void onConnectionError() {}
 
-    /** A stream is reset, and the peer is the cause. */
+    /** Called when the peer sends or provokes a stream reset. */
     void blame() {}
 
-    /** Bytes of a body have passed. */
+    /** Called when body bytes have been transferred. */
     void progress() {}
 
     // ---- streams
@@ -137,7 +126,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return encoder;
     }
 
-    /** Ours, as far as they are not the protocol's defaults. */
+    /** Returns the local settings that differ from the protocol's defaults. */
     final Http2Settings settings() {
         Http2Settings settings =
                 new Http2Settings().maxConcurrentStreams(side.maxConcurrentStreams());
@@ -156,7 +145,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return settings;
     }
 
-    /** What a stream may have received and not passed on; the peer may not know of less yet. */
+    /** Returns how many undelivered bytes a stream may hold. Never below the default, because the peer may not have seen a smaller setting yet. */
     final int receiveWindowBytes() {
         return Math.max(side.initialWindowBytes(), DEFAULT_WINDOW_BYTES);
     }
@@ -173,7 +162,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return lastStreamId;
     }
 
-    /** Streams up to this one are not idle any more: section 5.1.1. */
+    /** Marks all streams up to this id as no longer idle (section 5.1.1). */
     final void lastStreamId(int id) {
         lastStreamId = id;
     }
@@ -182,7 +171,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return streams.size();
     }
 
-    /** A copy, as what is done to a stream may close it. */
+    /** Returns a copy of the open streams, since acting on a stream may close it. */
     final List<FramedStream> streams() {
         return List.copyOf(streams.values());
     }
@@ -192,7 +181,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         count(Counter.H2_STREAMS);
     }
 
-    /** Both directions have ended, or it was reset. */
+    /** Removes a stream that has ended in both directions or was reset. */
     void remove(FramedStream stream) {
         streams.remove(stream.id());
         count(Counter.H2_ENDED_STREAMS);
@@ -201,7 +190,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The open stream, or null for a closed one. */
+    /** Returns the open stream with this id, or null if it is closed. */
     final @Nullable FramedStream find(int id) throws Http2Exception {
         if (id > lastStreamId || id % 2 == 0) {
             throw new Http2Exception(Http2Error.PROTOCOL_ERROR, "a frame on an idle stream");
@@ -209,7 +198,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return streams.get(id);
     }
 
-    /** The peer has made a stream error, which is answered by a reset. */
+    /** Counts a stream error by the peer that results in a reset. */
     final void glitch() {
         glitches++;
         count(Counter.H2_STREAM_ERRORS);
@@ -255,7 +244,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         resume();
     }
 
-    /** After each frame. */
+    /** Called after each frame. */
     void frameRead(byte type) throws Http2Exception {
         switch (type) {
             case Http2FrameTypes.HEADERS -> count(Counter.H2_HEADERS);
@@ -295,7 +284,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A stream has taken DATA. Credit for what is thrown away waits until it is worth a frame. */
+    /** Requests a connection WINDOW_UPDATE because a stream accepted DATA. Credit for discarded data waits until it justifies a frame. */
     final void creditSoon() {
         creditDue = true;
     }
@@ -345,14 +334,14 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The stream has something for the next {@link #deliver}. */
+    /** Schedules the stream for the next {@link #deliver}. */
     final void markReadable(FramedStream stream) {
         if (readable.isEmpty() || readable.getLast() != stream) {
             readable.add(stream);
         }
     }
 
-    /** Gives the streams' handlers what has come, and the peer credit for it. */
+    /** Delivers received data to the stream handlers and credits the peer's window. */
     final void deliver() {
         for (int i = 0; i < readable.size(); i++) {
             readable.get(i).deliver();
@@ -375,7 +364,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return !closing && context().channel().isWritable();
     }
 
-    /** Sends one DATA frame of at most so many bytes; returns how many, 0 when there is no room. */
+    /** Sends one DATA frame of at most {@code maxBytes}. Returns the bytes sent, or 0 if the window or the socket is full. */
     final int sendData(int id, ByteBuf source, int maxBytes) {
         int count =
                 (int) Math.min(Math.min(maxBytes, FrameWriter.MAX_PAYLOAD_BYTES), sendWindowBytes);
@@ -388,7 +377,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return count;
     }
 
-    /** The stream is asked to send when its turn comes. */
+    /** Queues the stream for its turn to send. */
     final void enqueue(FramedStream stream) {
         waiting.add(stream);
     }
@@ -396,18 +385,19 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (ctx.channel().isWritable()) {
-            // Not from here, which may be inside the flush of one of those streams.
+            // Deferred, because this event may fire during the flush of one of those streams.
             ctx.executor().execute(this::resume);
         }
     }
 
-    /** Round robin: who uses up the room goes behind those who got none. */
+    /** Lets waiting streams send in round-robin order. A stream that exhausts the window moves behind those that got none of it. */
     private void resume() {
         boolean hadWindow = sendWindowBytes > 0;
         for (int turns = waiting.size(); turns > 0 && !waiting.isEmpty() && isWritable(); turns--) {
             waiting.removeFirst().channel().resumeWriting();
             if (hadWindow && sendWindowBytes == 0) {
-                // Heads need no window: all are asked once more, which keeps their order.
+                // Heads need no window, so give every stream one more turn, which also preserves
+                // their order.
                 hadWindow = false;
                 turns = waiting.size() + 1;
             }
@@ -415,14 +405,14 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         writer().flushSoon();
     }
 
-    // ---- the end
+    // ---- closing
 
-    /** Whether frames are neither read nor written any more. */
+    /** Returns whether reading and writing frames has stopped. */
     final boolean isClosing() {
         return closing;
     }
 
-    /** Says why and closes at once; what the kernel does not take is lost. */
+    /** Sends GOAWAY and closes immediately, discarding data that the kernel does not accept. */
     final void fail(Http2Error error) {
         if (!closing) {
             goAway(error);
@@ -431,7 +421,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         ChannelFuture _ = context().close();
     }
 
-    /** The caller bounds how long that may take. */
+    /** Closes after pending writes. The caller must enforce a timeout. */
     final void closeAfterFlush() {
         closing = true;
         writer().handOver();
@@ -443,7 +433,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         if (event instanceof ChannelInputShutdownEvent) {
             onEndOfInput();
         } else if (event instanceof ChannelOutputShutdownEvent) {
-            // A write has failed, of which no exception tells under TLS.
+            // A write has failed; under TLS, no exception reports that.
             closing = true;
             ChannelFuture _ = ctx.close();
         }

@@ -8,10 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.AsciiString;
 
-/**
- * The head of an HTTP/2 request in the form of HTTP/1.1, its version aside: RFC 9113 section 8.3.1,
- * and section 5 of RFC 8441 for extended CONNECT. Pure.
- */
+/** Translation of an HTTP/2 request head into HTTP/1.1 syntax, keeping the version 2.0 (RFC 9113 section 8.3.1; RFC 8441 section 5 for extended CONNECT). Performs no I/O. */
 final class RequestText {
 
     private static final AsciiString VERSION = AsciiString.cached(" HTTP/2.0\r\n");
@@ -28,7 +25,7 @@ final class RequestText {
 
     private RequestText() {}
 
-    /** Whether it has the pseudo-headers of its kind, and no field that is malformed. */
+    /** Returns whether the request has the pseudo-header fields that its kind requires, and no malformed field. */
     static boolean isWellFormed(FieldBlock fields) {
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
         if (fields.isMalformed()
@@ -51,10 +48,7 @@ final class RequestText {
                         || (authority != null && isTunnel(fields) && isProtocol(protocol)));
     }
 
-    /**
-     * Whether no part of a well-formed request moves the borders between the parts of its request
-     * line. The parser of HTTP/1.1 judges the rest.
-     */
+    /** Returns whether the pseudo-header fields are free of characters that would shift the boundaries within the request line. The HTTP/1.1 parser checks the rest. */
     static boolean fitsRequestLine(FieldBlock fields) {
         AsciiString scheme = fields.get(Pseudo.SCHEME);
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
@@ -64,7 +58,7 @@ final class RequestText {
                 && (authority == null || AUTHORITY.covers(authority));
     }
 
-    /** A tunnel of h2c would carry requests past all rules. */
+    /** Validates {@code :protocol}. Rejects h2c, whose tunnel would let requests bypass all rules. */
     private static boolean isProtocol(AsciiString protocol) {
         return PROTOCOL.covers(protocol) && !protocol.contentEqualsIgnoreCase("h2c");
     }
@@ -73,7 +67,7 @@ final class RequestText {
         return CONNECT.equals(fields.get(Pseudo.METHOD));
     }
 
-    /** The method as far as it decides how the response is framed. */
+    /** Returns the method, distinguishing only those that affect the response's framing. */
     static HttpMethod method(FieldBlock fields) {
         if (isTunnel(fields) && fields.get(Pseudo.PROTOCOL) == null) {
             return HttpMethod.CONNECT;
@@ -81,11 +75,7 @@ final class RequestText {
         return HEAD.equals(fields.get(Pseudo.METHOD)) ? HttpMethod.HEAD : HttpMethod.OTHER;
     }
 
-    /**
-     * How the body is framed in the text.
-     *
-     * @param ended whether the stream ended with the fields
-     */
+    /** Returns the HTTP/1.1 framing of the body. @param ended whether the stream ended with the head */
     static BodyKind body(FieldBlock fields, boolean ended) {
         if (isTunnel(fields)) {
             return BodyKind.TUNNEL;
@@ -114,9 +104,7 @@ final class RequestText {
         }
     }
 
-    /**
-     * In absolute form if it can be; {@code OPTIONS *} then has no path (RFC 9112 section 3.2.4).
-     */
+    /** Writes the target, in absolute-form if possible. {@code OPTIONS *} then has no path (RFC 9112 section 3.2.4). */
     private static void writeTarget(FieldBlock fields, ByteBuf out) {
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
         AsciiString path = fields.get(Pseudo.PATH);

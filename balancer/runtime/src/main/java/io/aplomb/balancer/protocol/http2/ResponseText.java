@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.AsciiString;
 
-/** The head of an HTTP/2 response in the form of HTTP/1.1: RFC 9113 section 8.3.2. Pure. */
+/** Translation of an HTTP/2 response head into HTTP/1.1 syntax (RFC 9113 section 8.3.2). Performs no I/O. */
 final class ResponseText {
 
     private static final int SWITCHING_PROTOCOLS = 101;
@@ -20,7 +20,7 @@ final class ResponseText {
 
     private ResponseText() {}
 
-    /** The status; -1 for a malformed response. HTTP/2 has no 101: section 8.6. */
+    /** Returns the status, or -1 for a malformed response. HTTP/2 does not allow 101 (section 8.6). */
     static int status(FieldBlock fields) {
         AsciiString digits = fields.get(FieldBlock.Pseudo.STATUS);
         if (fields.isMalformed()
@@ -33,7 +33,7 @@ final class ResponseText {
         return status < 100 || status == SWITCHING_PROTOCOLS ? -1 : status;
     }
 
-    /** How the body of a final response to that method is framed in the text. */
+    /** Returns the HTTP/1.1 framing of the body of a final response to the given method. */
     static BodyKind body(FieldBlock fields, int status, HttpMethod method) {
         if (method == HttpMethod.CONNECT && status < 300) {
             return BodyKind.TUNNEL;
@@ -52,19 +52,19 @@ final class ResponseText {
         fields.writeLines(null, out);
     }
 
-    /** The same for a 2xx that stands for 101, with the lines of {@link #agreementTo}. */
+    /** Writes a 2xx response to an extended CONNECT as a 101, with the lines from {@link #agreementTo}. */
     static void writeAgreement(FieldBlock fields, String agreement, ByteBuf out) {
         ByteBufUtil.writeAscii(out, "HTTP/1.1 101 \r\n");
         fields.writeLines(agreement.contains(ACCEPT) ? ACCEPT : null, out);
         ByteBufUtil.writeAscii(out, agreement);
     }
 
-    /** Writes what no response begins with, and what {@code show errors} will show. */
+    /** Writes text that is not a valid response, and that {@code show errors} will display. */
     static void writeMalformed(ByteBuf out) {
         ByteBufUtil.writeAscii(out, "malformed fields of an HTTP/2 response\r\n\r\n");
     }
 
-    /** The lines by which a server of HTTP/1.1 would agree to this request's upgrade. */
+    /** Returns the field lines with which an HTTP/1.1 server would accept this request's upgrade. */
     static String agreementTo(HttpHead request) {
         String lines = "connection: upgrade\r\nupgrade: " + Upgrades.protocol(request) + "\r\n";
         return Upgrades.isWebSocket(request) && request.contains(Upgrades.WEBSOCKET_KEY)

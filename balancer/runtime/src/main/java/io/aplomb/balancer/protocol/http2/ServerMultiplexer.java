@@ -11,7 +11,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.util.function.Consumer;
 
-/** Our end of an HTTP/2 connection to a server. */
+/** Client end of an HTTP/2 connection to a server. */
 abstract class ServerMultiplexer extends Multiplexer {
 
     private long grantedStreams = Long.MAX_VALUE;
@@ -19,10 +19,7 @@ abstract class ServerMultiplexer extends Multiplexer {
     private boolean leaving;
     private boolean offersUpgrades;
 
-    /**
-     * A stream that was never opened has been reset, so it takes no other. It idles all the same: a
-     * close while the server still greets would reset the connection.
-     */
+    /** Whether an idle stream was reset, after which no new stream may be opened. The connection still goes idle, because closing while the server sends its preface would cause a TCP reset. */
     private boolean spoilt;
 
     ServerMultiplexer(
@@ -32,10 +29,10 @@ abstract class ServerMultiplexer extends Multiplexer {
         super(tuning, tuning.backend(), limits, flusher);
     }
 
-    /** The server's first SETTINGS have come: streams may be opened. */
+    /** Called when the server's first SETTINGS frame has arrived and streams may be opened. */
     abstract void onReady();
 
-    /** The last channel was closed, and the connection stays. */
+    /** Called when the last channel has closed and the connection stays open. */
     void onIdle() {}
 
     final boolean hasRoom() {
@@ -46,7 +43,7 @@ abstract class ServerMultiplexer extends Multiplexer {
                 && channels < Math.min(grantedStreams, maxStreams());
     }
 
-    /** A channel for one request, which is to be written at once. */
+    /** Opens a channel for one request, which the caller must write immediately. */
     final StreamChannel open(ChannelHandler handler) {
         channels++;
         StreamChannel channel = StreamChannel.open(this, handler);
@@ -54,7 +51,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         return channel;
     }
 
-    /** Whether the server knows the extended CONNECT: RFC 8441 section 3. */
+    /** Returns whether the server supports extended CONNECT (RFC 8441 section 3). */
     final boolean offersUpgrades() {
         return offersUpgrades;
     }
@@ -62,8 +59,8 @@ abstract class ServerMultiplexer extends Multiplexer {
     /** Ends a stream whose request cannot be sent. */
     final void withdraw(ServerStream stream) {
         if (channels == 1) {
-            // HAProxy's way. A reset of an idle stream costs the connection, so not where others
-            // use it.
+            // As HAProxy does. Resetting an idle stream breaks the connection, so do it only if no
+            // other stream uses it.
             spoilt = true;
             stream.reset(Http2Error.INTERNAL_ERROR);
         } else {
@@ -98,7 +95,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         }
     }
 
-    /** On a closed stream they were under way when we reset it. */
+    /** Ignores HEADERS on a closed stream, which were in flight when it was reset. */
     @Override
     final void onUnknownHeaders(int id, FieldBlock fields, boolean end) throws Http2Exception {
         FramedStream _ = find(id);
@@ -114,7 +111,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         }
     }
 
-    /** Takes no more streams, and closes after the last. */
+    /** Stops opening streams and closes after the last one. */
     final void leave() {
         leaving = true;
         if (channels == 0) {
@@ -124,7 +121,7 @@ abstract class ServerMultiplexer extends Multiplexer {
 
     @Override
     final void goAway(Http2Error error) {
-        // As HAProxy: a server opens no streams, so a close in order has nothing to tell it.
+        // As in HAProxy: a server opens no streams, so a graceful close needs no GOAWAY.
         if (error != Http2Error.NO_ERROR) {
             writer().goAway(0, error);
         }

@@ -8,16 +8,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stream to a server: its handler writes a {@link StreamRequest} and the body, and reads the
- * response.
- */
+/** HTTP/2 stream to a server. Its handler writes a {@link StreamRequest} and the body, and reads the response. */
 final class ServerStream extends FramedStream {
 
     private final ServerMultiplexer connection;
     private HttpMethod method = HttpMethod.OTHER;
 
-    /** The fields that are added to a 2xx to an upgrade; null for other requests. */
+    /** Fields to add to a 2xx response to an upgrade; null for other requests. */
     private @Nullable String agreement;
 
     private @Nullable Runnable afterEnd;
@@ -81,7 +78,7 @@ final class ServerStream extends FramedStream {
         return true;
     }
 
-    /** A proxy that has turned HEAD into GET ends the stream when it has passed over the body. */
+    /** Also waits after a HEAD request, because a proxy that converted it to GET ends the stream only after skipping the body. */
     @Override
     boolean isEndDue() {
         return super.isEndDue()
@@ -104,9 +101,9 @@ final class ServerStream extends FramedStream {
         }
     }
 
-    // ---- the end
+    // ---- closing
 
-    /** What has come is still read, and its framing tells whether it is all. Output is dropped. */
+    /** Drops further output. The handler still reads the received data, whose framing shows whether it is complete. */
     @Override
     void onAborted() {
         shutDownInput();
@@ -117,7 +114,7 @@ final class ServerStream extends FramedStream {
     void onAbandoned() {
         boolean endsWithServer = agreement != null || !incoming().isTunnel();
         if (method == HttpMethod.CONNECT && incoming().isEnded() && endsWithServer) {
-            sendEnd(); // of an upgrade, or of a tunnel that was refused
+            sendEnd(); // ends an upgrade or a refused tunnel
         }
         reset(Http2Error.CANCEL);
     }

@@ -31,38 +31,22 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP/2 connections of one loop to servers. Each request gets a stream of one that has room
- * and that {@code http-reuse} lets it use, or a new connection is dialled for it. Where TLS agrees
- * on HTTP/1.1 instead, the request gets the connection for itself.
- */
+/** Pool of one loop's HTTP/2 connections to servers. A request gets a stream on a connection that has capacity and that {@code http-reuse} allows, or else opens a new connection. If TLS negotiates HTTP/1.1 instead, the request gets that connection to itself. Confined to one event loop. */
 public final class ServerStreams {
 
-    /**
-     * With {@code http-reuse safe}, clients of one request each leave connections that nobody
-     * takes.
-     */
+    /** With {@code http-reuse safe}, single-request clients leave idle connections that are never reused. */
     private static final int MAX_IDLE = 256;
 
     private final Loop loop;
     private final Map<Group, SequencedSet<Carrier>> groups = new HashMap<>();
 
-    /**
-     * Which connections a request may get.
-     *
-     * @param sharing what of the connection depends on the request: {@link Dialer#sharingKey}
-     * @param owner the socket of a client that shares no connection while it uses it, so that it
-     *     holds up no other; else null
-     * @param takesIdle whether one that has no streams will do
-     */
+    /** Constraints on the connections that a request may use. @param sharing the connection properties that depend on the request ({@link Dialer#sharingKey}) @param owner the socket of a client that must have the connection to itself, so that it cannot stall other clients; otherwise null @param takesIdle whether a connection without streams is acceptable */
     public record Claim(@Nullable String sharing, @Nullable Channel owner, boolean takesIdle) {}
 
-    /**
-     * @param known whether HTTP/2 is spoken without TLS agreeing on it
-     */
+    /** Destination of a connection. @param known whether HTTP/2 is used without TLS negotiation */
     private record Target(ServerRuntime server, @Nullable String sharing, boolean known) {}
 
-    /** Connections that are as good as one another. */
+    /** Key of interchangeable connections. */
     private record Group(Target target, @Nullable Channel owner, boolean idle) {}
 
     private record Request(
@@ -72,12 +56,12 @@ public final class ServerStreams {
         this.loop = loop;
     }
 
-    /** Those of a context's loop. */
+    /** Returns the pool of a context's loop. */
     public static ServerStreams of(SessionContext context) {
         return context.local(ServerStreams.class, ServerStreams::new);
     }
 
-    /** Whether a server is, or may turn out to be, one that speaks HTTP/2 for this request. */
+    /** Returns whether the server uses, or may negotiate, HTTP/2 for this request. */
     public static boolean mayServe(ServerRuntime server, Stream stream) {
         Server.Protocol forced = Dialer.forcedProtocol(server, stream);
         if (forced != null) {
@@ -94,12 +78,7 @@ public final class ServerStreams {
         };
     }
 
-    /**
-     * Opens a stream, or a connection, for one request.
-     *
-     * @param handler is told when it can write, or that it cannot
-     * @return whether a connection that was there already serves it
-     */
+    /** Opens a stream, or a connection, for one request. @param handler notified of success or failure @return whether an existing connection was reused */
     public boolean open(
             ServerRuntime server,
             Claim claim,
@@ -125,7 +104,7 @@ public final class ServerStreams {
         return true;
     }
 
-    /** The latest, so that those which are not needed grow old. */
+    /** Returns the newest connection with capacity, so that surplus connections age out. */
     private @Nullable Carrier withRoom(Group group) {
         for (Carrier carrier : members(group).reversed()) {
             if (carrier.takesMore()) {
@@ -139,7 +118,7 @@ public final class ServerStreams {
         return groups.getOrDefault(group, Collections.emptySortedSet());
     }
 
-    /** Stands in a connection's pipeline until it is known what it speaks. */
+    /** Placeholder handler in a new connection's pipeline until its protocol is known. */
     private static final class Dial extends ServerHandler {
         private final Carrier carrier;
         private @Nullable ChannelPipeline pipeline;
@@ -166,7 +145,7 @@ public final class ServerStreams {
                 own.replace(this, null, carrier);
                 return;
             }
-            // At most one, as nobody joins a connection of unknown protocol.
+            // At most one, because no request joins a connection whose protocol is unknown.
             for (Request request : carrier.retire()) {
                 own.replace(this, null, request.handler);
                 request.handler.established();
@@ -186,11 +165,11 @@ public final class ServerStreams {
         }
     }
 
-    /** A connection that requests share, from its dial on. */
+    /** One shared connection, from the start of connecting. */
     private final class Carrier extends ServerMultiplexer implements LoopPools.Multiplexed {
         private final Target target;
 
-        /** With {@code http-reuse never}: the client with whom it stays, and ends. */
+        /** With {@code http-reuse never}, the client that owns this connection and whose close ends it. */
         private final @Nullable Channel keeper;
 
         private final ChannelFutureListener keeperGone = _ -> leave();
@@ -202,7 +181,7 @@ public final class ServerStreams {
                     }
                 };
 
-        /** They wait for the server's SETTINGS, which say what they may ask for. */
+        /** Requests waiting for the server's SETTINGS, which state what it supports. */
         private final List<Request> waiting = new ArrayList<>();
 
         private @Nullable Channel socket;
@@ -226,7 +205,7 @@ public final class ServerStreams {
             socket = first.session.dialer().open(target.server, first.stream, new Dial(this));
         }
 
-        /** A dial that its first request has given up is not worth waiting for. */
+        /** Returns whether another request may use this connection. A connect attempt that its first request abandoned accepts none. */
         boolean takesMore() {
             return waiting.isEmpty()
                     ? hasRoom()
@@ -270,7 +249,7 @@ public final class ServerStreams {
             return taken;
         }
 
-        /** It serves no more; returns who has waited in vain. */
+        /** Removes the connection from the pool and returns the requests that were still waiting. */
         List<Request> retire() {
             loop.forget(deadline);
             moveTo(null);
@@ -338,7 +317,7 @@ public final class ServerStreams {
                     });
         }
 
-        /** Who still waits is not told: each has its own {@code timeout connect}. */
+        /** Closes the connection. Waiting requests are not notified, since each has its own {@code timeout connect}. */
         private void timeIsOver() {
             if (retire().isEmpty()) {
                 leave();

@@ -16,10 +16,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The client's end of a connection with one stream, without a socket: for health checks. One
- * thread.
- */
+/** HTTP/2 client for a single stream, without a socket, for health checks. Not thread-safe. */
 public final class SingleStream implements AutoCloseable {
     private final ServerMultiplexer multiplexer =
             new ServerMultiplexer(
@@ -36,7 +33,7 @@ public final class SingleStream implements AutoCloseable {
     private final Channel stream = multiplexer.open(new Collector());
     private @Nullable Runnable unsent;
 
-    /** Makes the request part of the {@link #output}, once the server's SETTINGS have come. */
+    /** Queues the request. It appears in {@link #output} once the server's SETTINGS have arrived. */
     public void request(HttpHead head, byte[] body) {
         unsent = () -> write(head, body);
     }
@@ -51,7 +48,7 @@ public final class SingleStream implements AutoCloseable {
         ChannelFuture _ = stream.writeAndFlush(Unpooled.wrappedBuffer(body));
     }
 
-    /** Takes what is to be sent to the server. */
+    /** Removes and returns the bytes to send to the server. */
     public byte[] output() {
         ByteBuf all = Unpooled.buffer();
         connection.flush();
@@ -63,19 +60,19 @@ public final class SingleStream implements AutoCloseable {
         return ByteBufUtil.getBytes(all);
     }
 
-    /** Takes over what came from the server. */
+    /** Processes bytes from the server and takes ownership of the buffer. */
     public void input(ByteBuf octets) {
         connection.writeInbound(octets);
     }
 
-    /** Takes what there is of the response, in the form of HTTP/1.1; returns how much that was. */
+    /** Reads the available part of the response, in HTTP/1.1 format. Returns the number of bytes read. */
     public int answer(byte[] into, int offset) {
         int count = Math.min(answer.readableBytes(), into.length - offset);
         answer.readBytes(into, offset, count);
         return count;
     }
 
-    /** Whether nothing more can come. */
+    /** Returns whether no more data can arrive. */
     public boolean isClosed() {
         return !connection.isOpen()
                 || (multiplexer.lastStreamId() > 0 && multiplexer.streamCount() == 0);

@@ -11,13 +11,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a handler of HTTP/1.1 sees of a stream: a channel whose parent is the socket. What is
- * written waits in its outbound buffer until flow control lets it go, so that writability means
- * what it does for a socket; and while it is not read, the peer gets no credit.
- *
- * <p>Towards a client it carries one stream after the other, like a connection that is kept alive.
- */
+/** Channel that presents an HTTP/2 stream to an HTTP/1.1 handler; its parent is the socket. Writes wait in its outbound buffer until flow control allows them, so writability has the same meaning as for a socket. While reading is paused, the peer gets no window credit. <p>On the client side, it carries successive streams, like a keep-alive connection. Confined to one event loop. */
 public final class StreamChannel extends VirtualChannel {
 
     private final Multiplexer connection;
@@ -29,7 +23,7 @@ public final class StreamChannel extends VirtualChannel {
         this.connection = connection;
     }
 
-    /** A new one, registered with the connection's loop. */
+    /** Creates a channel and registers it with the connection's loop. */
     static StreamChannel open(Multiplexer connection, ChannelHandler handler) {
         Channel socket = connection.context().channel();
         StreamChannel channel = new StreamChannel(connection, socket);
@@ -38,11 +32,7 @@ public final class StreamChannel extends VirtualChannel {
         return channel;
     }
 
-    /**
-     * Says that the next message written to one channel is that read from another. If both are
-     * streams it then ends as it did there, which HTTP/1.1 cannot always tell: with its head, or
-     * with trailers after a Content-Length.
-     */
+    /** Declares that the next message written to {@code to} is the one read from {@code from}. If both are streams, the message then ends as it did at the source, which HTTP/1.1 cannot always express: with its head, or with trailers after a Content-Length. */
     public static void relay(Channel from, Channel to) {
         if (from instanceof StreamChannel source
                 && source.stream != null
@@ -52,36 +42,28 @@ public final class StreamChannel extends VirtualChannel {
         }
     }
 
-    /**
-     * Says that the next response has a body which the client does not get. A stream then ends with
-     * the exchange, not with the head, so that the next request finds the server's connection free.
-     */
+    /** Declares that the next response has a body that the client will not receive. The stream then ends with the exchange instead of the head, so that the server connection is free for the next request. */
     public static void skipBody(Channel channel) {
         if (channel instanceof StreamChannel own && own.stream instanceof ClientStream client) {
             client.skipBody();
         }
     }
 
-    /**
-     * After a whole response: runs a task when the server has ended the stream too, maybe with
-     * trailers.
-     *
-     * @return false if there is nothing to wait for; the task is not run then
-     */
+    /** After a complete response, runs a task once the server has also ended the stream, possibly with trailers. @return false if there is nothing to wait for, in which case the task does not run */
     public static boolean awaitEnd(Channel channel, Runnable task) {
         return channel instanceof StreamChannel own
                 && own.stream instanceof ServerStream server
                 && server.awaitEnd(task);
     }
 
-    /** {@code reject}: if the channel is a client's stream, its close ends the whole connection. */
+    /** Makes closing a client's stream close its whole connection, for the {@code reject} action. */
     public static void rejectOnClose(Channel channel) {
         if (channel instanceof StreamChannel own && own.stream instanceof ClientStream client) {
             client.rejectOnClose();
         }
     }
 
-    /** Whether it is a stream that its server says it has not acted on (RFC 9113 section 8.7). */
+    /** Returns whether the channel is a stream that the server states it did not process (RFC 9113 section 8.7). */
     public static boolean isUnprocessed(@Nullable Channel channel) {
         return channel instanceof StreamChannel own
                 && own.stream != null
@@ -105,7 +87,7 @@ public final class StreamChannel extends VirtualChannel {
         unsafe().flush();
     }
 
-    /** Ends the handler's work here and now; of a close alone it would hear in a later task. */
+    /** Aborts the handler synchronously. A plain close would notify it only in a later task. */
     void abort() {
         if (isOpen()) {
             pipeline().fireExceptionCaught(new Reset());
@@ -152,7 +134,7 @@ public final class StreamChannel extends VirtualChannel {
                 written.remove();
             }
         } catch (RuntimeException bug) {
-            // Netty would pass it off as a broken connection.
+            // Netty would report it as a broken connection.
             pipeline().fireExceptionCaught(bug);
         }
         connection.writer().flushSoon();
@@ -167,7 +149,7 @@ public final class StreamChannel extends VirtualChannel {
         connection.writer().flushSoon();
     }
 
-    /** An everyday event, which needs no stack trace. */
+    /** Exception for a stream reset, which is routine and needs no stack trace. */
     private static final class Reset extends IOException {
         Reset() {
             super("stream reset");

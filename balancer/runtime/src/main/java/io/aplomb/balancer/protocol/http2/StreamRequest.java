@@ -3,10 +3,5 @@ package io.aplomb.balancer.protocol.http2;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.HttpHead;
 
-/**
- * What is written first on a stream to a server; the head is read at once and not kept.
- *
- * @param body how the octets that follow are framed
- * @param length of a body of the kind {@code LENGTH}, in bytes
- */
+/** First message written on a stream to a server. The head is read immediately and not retained. @param body the framing of the bytes that follow @param length the body length in bytes, for {@code LENGTH} */
 public record StreamRequest(HttpHead head, BodyKind body, long length) {}

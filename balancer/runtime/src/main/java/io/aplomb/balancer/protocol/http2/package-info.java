@@ -1,14 +1,14 @@
 /**
- * HTTP/2 (RFC 9113) to clients and servers. Each stream is given the form of one HTTP/1.1 exchange,
- * which the rest of the program knows how to deal with. Netty's codec decodes frames and HPACK;
- * stream states and flow control are kept here.
+ * HTTP/2 (RFC 9113) for clients and servers. Each stream is translated into one HTTP/1.1 exchange,
+ * which the rest of the proxy handles. Netty's codec decodes frames and HPACK; this package
+ * implements stream states and flow control.
  *
  * <pre>
- *  socket --> FrameReader --> Multiplexer --> FramedStream <--> StreamChannel <--> a handler of h1
+ *  socket --> FrameReader --> Multiplexer --> FramedStream <--> StreamChannel <--> an h1 handler
  *  socket <-- FrameWriter <-----------------------+
  * </pre>
  *
- * <p>All that belongs to a connection is confined to its event loop.
+ * <p>All state of a connection is confined to its event loop.
  */
 @NullMarked
 package io.aplomb.balancer.protocol.http2;

@@ -10,24 +10,21 @@ import io.aplomb.http.Violation;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** What has come and is not forwarded, as rules see it while they decide. */
+/** View of received but unforwarded data, for content rules. */
 final class Inspected implements Payload {
 
     private @Nullable ByteBuf bytes;
     private boolean complete;
     private @Nullable HeadParser parser;
 
-    /** The bytes are only looked at, and only until the next change of the input. */
+    /** Points the view at a buffer, which it does not modify. The view is valid until the input changes. */
     Inspected show(@Nullable ByteBuf waiting, boolean noMore) {
         bytes = waiting;
         complete = noMore;
         return this;
     }
 
-    /**
-     * Lets samples of HTTP read what is shown, if it is a request (manual 4.2 "tcp-request
-     * content").
-     */
+    /** Parses the data as an HTTP request, so that HTTP samples can read it (manual 4.2 "tcp-request content"). */
     void parseRequest(Stream stream, HeadLimits limits) {
         ByteBuf waiting = bytes;
         if (waiting == null || stream.requestHead() != null || stream.isNotHttp()) {

@@ -16,9 +16,7 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One of the two connections of a relayed session: its input, its output, what of them has ended.
- */
+/** One of the two connections of a TCP session, with its input buffer and half-close state. */
 final class TcpEnd {
 
     private final Loop loop;
@@ -56,7 +54,7 @@ final class TcpEnd {
 
     // ---- input
 
-    /** Whether it is being read, and all that was read is passed on. */
+    /** Returns whether reading is enabled and all input has been forwarded. */
     boolean isFlowing() {
         return reading && !closed && bufferedBytes() == 0;
     }
@@ -73,14 +71,14 @@ final class TcpEnd {
         return input == null ? 0 : input.readableBytes();
     }
 
-    /** What is shown of it beside its owner's figures. */
+    /** Returns this side of a session snapshot. */
     SessionView.Side view(long totalBytes, long leftMs) {
         return output == null
                 ? SessionView.Side.NONE
                 : SessionView.Side.of(channel(), bufferedBytes(), totalBytes, leftMs);
     }
 
-    /** Leaves the connection, and what was read, to another handler. */
+    /** Releases the connection to another handler and returns the buffered input. */
     @Nullable ByteBuf handOver() {
         ByteBuf read = input;
         input = null;
@@ -120,7 +118,7 @@ final class TcpEnd {
         return outputEnded;
     }
 
-    /** Takes over all of the other end's input; returns how much that was. */
+    /** Writes all buffered input of the other end to this one. Returns the number of bytes. */
     int take(TcpEnd other) {
         ByteBuf bytes = other.input;
         other.input = null;
@@ -138,7 +136,7 @@ final class TcpEnd {
         }
     }
 
-    /** Says that nothing more comes, after what was written. */
+    /** Shuts down the output after pending writes. */
     void finishSending() {
         if (outputEnded || closed) {
             return;
@@ -153,11 +151,7 @@ final class TcpEnd {
                 });
     }
 
-    /**
-     * Closes when all is written.
-     *
-     * @param patienceMs how long a peer that does not read is waited for
-     */
+    /** Closes after pending writes. @param patienceMs how long to wait for a peer that does not read */
     void closeAfterFlush(long patienceMs) {
         if (closed) {
             return;

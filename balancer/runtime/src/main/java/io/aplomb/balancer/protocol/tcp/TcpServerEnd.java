@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 
-/** The server's connection of a {@link TcpSession}. */
+/** Handler of the server connection of a {@link TcpSession}. */
 final class TcpServerEnd extends ServerHandler {
 
     private final TcpSession session;
@@ -32,13 +32,13 @@ final class TcpServerEnd extends ServerHandler {
         return server;
     }
 
-    /** The session wants nothing more of it. */
+    /** Closes the connection and stops notifying the session. */
     void abandon() {
         abandoned = true;
         end.close();
     }
 
-    /** The same once all is written. One that is still being dialled would never flush. */
+    /** Abandons the connection after pending writes, or immediately if it is still connecting and so could never flush. */
     void abandonAfterFlush(long patienceMs) {
         if (connected) {
             end.closeAfterFlush(patienceMs);

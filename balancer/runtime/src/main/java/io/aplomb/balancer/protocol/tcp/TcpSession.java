@@ -48,27 +48,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session of TCP mode: inspects the first bytes if rules want it, gets a server, relays both ways
- * until both sides have finished. On the loop of the client's connection.
+ * Session in TCP mode. It inspects the first bytes if rules require it, connects to a server, and
+ * relays in both directions until both sides finish. Confined to the client connection's event loop.
  *
  * <pre>
- *  ARRIVING -> INSPECTING -> DISPATCHING -> RELAYING -> OVER
+ *  HANDSHAKING -> INSPECTING -> DISPATCHING -> RELAYING -> ENDED
  * </pre>
  */
 public final class TcpSession extends ChannelInboundHandlerAdapter
         implements Dispatch.Owner, LiveSession {
 
-    /** A closing connection whose peer does not read is kept for this long at least. */
+    /** Minimum time to keep a closing connection whose peer does not read. */
     private static final long MIN_PATIENCE_MS = 1_000;
 
     private enum State {
         /** Handshakes before the session. */
         ARRIVING,
-        /** Content rules wait for bytes. */
+        /** Content rules are waiting for data. */
         INSPECTING,
-        /** Getting a server connection. */
+        /** A server connection is being acquired. */
         DISPATCHING,
-        /** Bytes pass. */
+        /** Data is being relayed. */
         RELAYING,
         /** Ended and logged. */
         OVER
@@ -91,16 +91,13 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     private boolean inBackend;
     private boolean responseInspected;
 
-    /** The {@code inspect-delay} of the rules at hand runs. */
+    /** Whether the {@code inspect-delay} of the current rules is running. */
     private boolean delayRuns;
 
     private boolean delayOver;
     private final Consumer<HttpUpgrade> http;
 
-    /**
-     * @param entrance where the connection was accepted; its place there is taken
-     * @param http gets the connection if a rule or the backend wants HTTP mode
-     */
+    /** Creates the session of an accepted connection. @param entrance the entry point at which the connection holds a slot @param http takes over the connection if a rule or the backend requires HTTP mode */
     public TcpSession(Entrance entrance, Consumer<HttpUpgrade> http) {
         this.http = http;
         this.entrance = entrance;
@@ -201,7 +198,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         clientBroken();
     }
 
-    /** Tells about a connection that ends before its handshakes do. */
+    /** Reports a connection that ends during its handshakes. */
     private void handshakeFailed(ChannelHandlerContext ctx, Arrival.Ending ending) {
         if (state == State.ARRIVING) {
             Arrival.failed(ctx, entrance, stream, ending);
@@ -225,7 +222,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    /** Whether the client has finished without a word, and no connection is being made. */
+    /** Returns whether the client closed without sending anything while no connection attempt is in progress. */
     private boolean waitsInVain() {
         return client.inputEnded()
                 && client.bufferedBytes() == 0
@@ -242,9 +239,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    // ---- the way to the server
+    // ---- reaching a server
 
-    /** Runs the content rules as far as the bytes decide them, then chooses the backend. */
+    /** Runs the content rules as far as the received data allows, then chooses the backend. */
     private void inspect() {
         if (ruleWait.isWaiting()) {
             return;
@@ -270,7 +267,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    /** Whether the rules let the session go on now; else it waits or is over. */
+    /** Runs a proxy's content rules. Returns false if the session must wait or has ended. */
     private boolean passes(Proxy proxy) {
         long delayMs = proxy.rules().inspectDelayMs();
         stream.inputFinal(inspected.complete() || delayOver || delayMs == 0);
@@ -305,7 +302,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         };
     }
 
-    /** Either {@code inspect-delay} runs in place of the server's timeout. */
+    /** Starts the request or response {@code inspect-delay}, using the server's deadline. */
     private void beginDelay(long delayMs) {
         if (!delayRuns) {
             delayRuns = true;
@@ -424,7 +421,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         state = State.RELAYING;
         session.services().begun(stream);
         if (stream.backendConfig().rules().tcpResponseContent().isEmpty()) {
-            // The client's next connection may come before this server has said anything.
+            // Store now: the client's next connection may arrive before this server has sent
+            // anything.
             StickRules.onResponse(Check.present(stream.backendRuntime(), "backend"), stream);
         }
         SplicedDirection.requests(stream, client::isFlowing, this::requestSpliced)
@@ -443,7 +441,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         return Check.present(serverEnd, "server end").end();
     }
 
-    /** The client sent something, has finished, or the server takes more again. */
+    /** Called when the client sends data or half-closes, or the server becomes writable. */
     void clientRead() {
         switch (state) {
             case INSPECTING -> inspect();
@@ -465,7 +463,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    /** The server sent something, has finished, or the client takes more again. */
+    /** Called when the server sends data or half-closes, or the client becomes writable. */
     void serverRead() {
         if (state != State.RELAYING) {
             return;
@@ -546,7 +544,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         clientRead();
     }
 
-    /** Passes ends on, finishes when both are through, and gives everybody new time. */
+    /** Propagates half-closes, finishes if both directions have ended, and renews the timeouts. */
     private void progress() {
         TcpEnd server = server();
         if (client.inputEnded() && client.bufferedBytes() == 0) {
@@ -598,11 +596,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    // ---- the end
+    // ---- closing
 
     @Override
     public void endWhenIdle() {
-        // A session in TCP mode is never idle: it lasts until its ends close, or the hard stop.
+        // A TCP session is never idle: it lasts until both ends close, or until the hard stop.
     }
 
     private boolean isShown() {
@@ -667,7 +665,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 end();
             }
             case INSPECTING -> {
-                // Where both are due, the rules decide.
+                // If both deadlines are due, let the rules decide.
                 if (ofClient && loop.leftMs(serverDeadline) != 0) {
                     fail(ErrorKind.REQUEST_TIMEOUT);
                     return;
@@ -681,7 +679,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                     serverRead();
                     flush();
                 } else {
-                    // Where both are due, as with "timeout tunnel", it is told of the client.
+                    // If both deadlines are due, as with "timeout tunnel", attribute it to the
+                    // client.
                     boolean clientDue = ofClient || loop.leftMs(clientDeadline) == 0;
                     fail(clientDue ? ErrorKind.CLIENT_TIMEOUT : ErrorKind.SERVER_TIMEOUT);
                 }
@@ -697,13 +696,13 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             return;
         }
         if (kind == ErrorKind.CLIENT_ABORTED || kind == ErrorKind.SERVER_ABORTED) {
-            // The other side must not take a broken session for a finished one.
+            // The other side must not mistake an aborted session for a complete one.
             resetOther(kind == ErrorKind.CLIENT_ABORTED);
         }
         finish();
     }
 
-    /** With the client's first bytes still unread, a mere close would be a reset. */
+    /** Rejects the client with a FIN first, because closing with unread input would send a reset. */
     private void turnAway() {
         client.finishSending();
         finish();
@@ -716,7 +715,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
     }
 
-    /** Logs and closes both sides, what was written first. */
+    /** Logs the session and closes both sides after pending writes. */
     private void finish() {
         if (state == State.OVER) {
             return;
@@ -724,7 +723,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         stream.timers().ended(loop.nowNs());
         stream.figures().addFromClient(client.bufferedBytes());
         accounts.close(stream);
-        // After leaving the backend: as in HAProxy, a line counts the others, not itself.
+        // After leaving the backend: as in HAProxy, the logged counts exclude this session.
         leaveBackend();
         session.services().log(stream);
         end();
@@ -756,7 +755,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         entrance.left();
     }
 
-    /** Lets go of all but the connections. */
+    /** Releases everything except the connections. */
     private void retire() {
         state = State.OVER;
         LiveSessions.of(session).remove(this);

@@ -1,7 +1,4 @@
-/**
- * TCP mode: sessions that are relayed octet by octet. A {@link
- * io.aplomb.balancer.protocol.tcp.TcpSession} is the client's end and owns the server's.
- */
+/** TCP mode, which relays sessions byte for byte. A {@link io.aplomb.balancer.protocol.tcp.TcpSession} handles the client connection and owns the server connection. */
 @NullMarked
 package io.aplomb.balancer.protocol.tcp;
 

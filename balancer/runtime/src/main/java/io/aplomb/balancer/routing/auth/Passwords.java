@@ -12,16 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.codec.digest.Crypt;
 import org.apache.commons.codec.digest.Md5Crypt;
 
-/**
- * Checks passwords against their stored form: clear, or crypt(3) with DES, MD5 ({@code $1$}),
- * SHA-256 ({@code $5$}) or SHA-512 ({@code $6$}); or htpasswd's variant of MD5 ({@code $apr1$}).
- *
- * <p>crypt(3) is slow on purpose, milliseconds a call, and every request of a client carries its
- * password; so results that were good are remembered, by a keyed digest only. Any thread.
- */
+/** Verifier for passwords stored as plain text, as crypt(3) hashes with DES, MD5 ({@code $1$}), SHA-256 ({@code $5$}) or SHA-512 ({@code $6$}), or in htpasswd's MD5 variant ({@code $apr1$}). <p>crypt(3) deliberately takes milliseconds per call, and every request carries the password, so successful checks are cached. The cache holds only keyed digests. Thread-safe. */
 final class Passwords {
 
-    /** Users active at a time; beyond it the memory starts anew, which costs time only. */
+    /** Cache capacity, sized for the users active at one time. A full cache is cleared, which only costs time. */
     private static final int MAX_REMEMBERED = 4_096;
 
     private static final int KEY_BYTES = 32;
@@ -60,7 +54,7 @@ final class Passwords {
             return made != null
                     && MessageDigest.isEqual(made.getBytes(UTF_8), stored.getBytes(UTF_8));
         } catch (IllegalArgumentException e) {
-            // The stored form is none that crypt(3) knows: nobody can have that password.
+            // crypt(3) does not recognize the stored format, so no password matches.
             return false;
         }
     }
@@ -73,7 +67,7 @@ final class Passwords {
             sha.update((byte) 0);
             return HexFormat.of().formatHex(sha.digest(given.getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JVM supports SHA-256", e);
         }
     }
 }

@@ -6,16 +6,14 @@ import io.aplomb.balancer.model.StatsPage;
 import java.security.MessageDigest;
 import java.util.Base64;
 
-/**
- * The accounts of a statistics page ({@code stats auth}), whose passwords are configured in clear.
- */
+/** Authentication for a statistics page ({@code stats auth}), whose passwords are configured in plain text. */
 public final class StatsAccounts {
 
     private static final String BASIC = "Basic ";
 
     private StatsAccounts() {}
 
-    /** Whether the Authorization field's value opens the page; true when it has no accounts. */
+    /** Returns whether the value of the Authorization field grants access. A page without accounts is always accessible. */
     public static boolean open(StatsPage page, String authorization) {
         if (page.users().isEmpty()) {
             return true;

@@ -7,20 +7,15 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Copies a body that passes from a server to a client into the entries begun for it. On the loop of
- * its stream.
- */
+/** Copies a response body into its cache entries while it is forwarded to the client. Confined to the stream's event loop. */
 public final class BodyRecorder {
 
     private final List<ObjectStore.Entry> entries = new ArrayList<>();
     private final BodyReader reader = new BodyReader();
 
-    /**
-     * @param lengthBytes -1 for chunks
-     */
+    /** Creates a recorder. @param lengthBytes the content length, or -1 for chunked encoding */
     BodyRecorder(long lengthBytes) {
-        // Whoever forwards the body is as strict as the configuration says.
+        // The forwarding code already applies the configured strictness.
         reader.begin(
                 lengthBytes < 0 ? BodyKind.CHUNKED : BodyKind.LENGTH,
                 lengthBytes,
@@ -32,10 +27,7 @@ public final class BodyRecorder {
         entries.add(entry);
     }
 
-    /**
-     * Sees what was consumed of a buffer since an index: the next bytes of the body, with their
-     * framing.
-     */
+    /** Records the bytes consumed from the buffer since the given index, which are the next body bytes including framing. */
     public void consumed(ByteBuf in, int fromIndex) {
         if (entries.isEmpty()) {
             return;

@@ -22,16 +22,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one request has to do with caches, by the policy of manual 6.1: from {@code cache-use},
- * which fixes its keys, until {@link #close}. On the loop of its stream.
- */
+/** Cache state of one request, from {@code cache-use}, which fixes its keys, until {@link #close}. Implements the policy of manual section 6.1. Confined to the stream's event loop. */
 public final class CacheTransaction {
 
-    /** What responses may vary on besides Accept-Encoding. */
+    /** Request fields that responses may vary on, besides Accept-Encoding. */
     private static final List<FieldName> SELECTING = List.of(FieldName.REFERER);
 
-    /** A client that has any wish about age is answered by the server. */
+    /** Request directives about freshness, any of which bypasses the cache. */
     private static final List<String> BYPASSING =
             List.of("no-cache", "max-age", "min-fresh", "max-stale");
 
@@ -39,7 +36,7 @@ public final class CacheTransaction {
     private static final int NOT_MODIFIED = 304;
     private static final int FIRST_ERROR = 400;
 
-    /** What came of {@code cache-use}. */
+    /** Result of {@code cache-use}. */
     public enum Lookup {
         BYPASSED,
         MISS,
@@ -55,7 +52,7 @@ public final class CacheTransaction {
     private @Nullable Hit hit;
     private @Nullable BodyRecorder recorder;
 
-    /** The request as a {@code cache-use} saw it. */
+    /** The cache keys of the request at the time of a {@code cache-use}. */
     private record Keys(String primary, SelectingFields selecting, boolean storable) {}
 
     public CacheTransaction(Caches caches, SampleContext stream) {
@@ -63,7 +60,7 @@ public final class CacheTransaction {
         this.stream = stream;
     }
 
-    /** {@code cache-use}. */
+    /** Runs {@code cache-use}, which looks up the request in the named cache. */
     public Lookup use(String name, HttpHead request) {
         if (hit != null) {
             return Lookup.BYPASSED;
@@ -105,7 +102,7 @@ public final class CacheTransaction {
         return Lookup.HIT;
     }
 
-    /** {@code cache-store}: the head is copied now, the body has to pass {@link #recorder}. */
+    /** Runs {@code cache-store}. The head is copied now; the caller must pass the body to {@link #recorder}. */
     public void store(String name, HttpHead response) {
         Keys keys = keysByCache.getOrDefault(name, lastKeys);
         if (hit != null || keys == null) {
@@ -129,18 +126,16 @@ public final class CacheTransaction {
         }
     }
 
-    /** The name of the cache that has the response, null when none has. */
+    /** Returns the name of the cache that had a hit, or null. */
     public @Nullable String answeringCache() {
         return hit == null ? null : hit.cache();
     }
 
-    /**
-     * After a hit: writes the response's head and returns its body; null if the head does not fit.
-     */
+    /** Writes the head of the cached response and returns its body, or null if the head does not fit. Requires a hit. */
     public @Nullable StoredBody answer(HttpHead head) {
         Hit found = Check.present(hit, "hit");
         Metadata metadata = found.entry().metadata();
-        // The clock of this loop may be a little behind that of the loop which stored it.
+        // This loop's clock may lag slightly behind that of the loop which stored the entry.
         long ageSeconds =
                 TimeUnit.NANOSECONDS.toSeconds(
                                 Math.max(0, stream.monotonicNs() - metadata.receivedNs()))
@@ -152,12 +147,12 @@ public final class CacheTransaction {
         return fits ? found.entry().body() : null;
     }
 
-    /** Wants to see the server's body; null when nothing is being stored. */
+    /** Returns the recorder for the response body, or null if nothing is being stored. */
     public @Nullable BodyRecorder recorder() {
         return recorder;
     }
 
-    /** The exchange is over, whatever came of it. */
+    /** Releases all entries when the exchange ends, whatever its outcome. */
     public void close() {
         if (hit != null) {
             hit.entry().release();
@@ -168,10 +163,7 @@ public final class CacheTransaction {
         }
     }
 
-    /**
-     * A target without a scheme counts as https, so that HTTP/1.1 and HTTP/2 share their entries.
-     * Host counts beside the target's authority: rules go by the one, servers by the other.
-     */
+    /** Builds the primary key. A target without a scheme counts as https, so that HTTP/1.1 and HTTP/2 share entries. The key has both the Host field and the target's authority, because rules and servers do not use the same one. */
     private static String primaryKey(HttpHead request) {
         String scheme = Authority.scheme(request);
         String host = request.firstValue(FieldName.HOST);
@@ -180,16 +172,13 @@ public final class CacheTransaction {
                 : String.join("\n", scheme, host, request.authority(), request.pathAndQuery());
     }
 
-    /**
-     * Not in the key are a body, and the fields that Connection has the next hop remove: what they
-     * bring about must not reach other clients.
-     */
+    /** Returns whether the key covers the whole request. It omits the body and the fields that Connection marks for removal; a response that depends on them must not reach other clients. */
     private static boolean isKeyedWhole(HttpHead request) {
         return Framing.ofRequest(request) == BodyKind.NONE && !request.hasOtherConnectionOption();
     }
 
     private static boolean isStorable(HttpHead response, CacheSection section) {
-        // A body that ends with its connection cannot be told from a cut one.
+        // A body delimited by connection close is indistinguishable from a truncated one.
         return response.status() == OK
                 && (response.isChunked() || response.contentLength() >= 0)
                 && (section.processesVary() || !response.contains(FieldName.VARY))

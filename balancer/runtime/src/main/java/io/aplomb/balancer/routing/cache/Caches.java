@@ -9,15 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The stores of a configuration's {@code cache} sections. For any thread. */
+/** The object stores of a configuration's {@code cache} sections. Thread-safe. */
 public final class Caches {
 
     private static final Logger LOG = LoggerFactory.getLogger(Caches.class);
 
-    /**
-     * All caches together get this part of the heap: small objects take some times their size on
-     * the wire.
-     */
+    /** All caches together get a quarter of the heap, because small objects take several times their wire size. */
     private static final int HEAP_DIVISOR = 4;
 
     record Cache(CacheSection section, long budgetBytes, ObjectStore store) {}
@@ -32,7 +29,8 @@ public final class Caches {
         double share = wantedBytes > roomBytes ? (double) roomBytes / wantedBytes : 1;
         if (share < 1) {
             LOG.warn(
-                    "the caches get {} MB instead of {} MB; for all of it put -Xmx{}m into APLOMB_JAVA_OPTS",
+                    "the caches are limited to {} MB instead of {} MB; for the full size,"
+ + " add -Xmx{}m to APLOMB_JAVA_OPTS",
                     roomBytes >> 20,
                     wantedBytes >> 20,
                     (wantedBytes >> 20) * (HEAP_DIVISOR + 1));
@@ -48,7 +46,7 @@ public final class Caches {
         }
     }
 
-    /** At a reload: a cache whose section is unchanged keeps its responses. */
+    /** Takes over, on reload, the contents of each cache whose section is unchanged. */
     public void continueFrom(Caches previous) {
         byName.replaceAll(
                 (name, fresh) -> {
@@ -61,15 +59,13 @@ public final class Caches {
                 });
     }
 
-    /**
-     * The answer to {@code show cache} (management guide 9.3), with identity hashes for addresses.
-     */
+    /** Returns the output of {@code show cache} (management guide 9.3), with identity hashes in place of addresses. */
     public String describe(long nowNs) {
         StringBuilder out = new StringBuilder();
         for (CacheSection section : sections) {
             Cache cache = named(section.name());
             List<ObjectStore.Entry> entries = cache.store().entries();
-            // To HAProxy all is available that could be evicted.
+            // HAProxy counts evictable blocks as available.
             long available =
                     cache.store().freeBlocks()
                             + entries.stream()

@@ -13,24 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Responses by key and variant within a budget of memory, shared by all event loops. It has no
- * opinion on what may be stored, or for how long.
- *
- * <p>Lookups take no lock: they read an immutable list from a concurrent map and set a flag.
- * Changes are made under the store's monitor. Eviction is "second chance", an approximation of LRU:
- * the oldest entry goes unless it was used since it last was the oldest.
- *
- * <p>Entries are counted by reference. Their blocks are charged from the first byte received until
- * the last reader is done, so slow servers and slow clients cannot make the store exceed its
- * budget.
- */
+/** Memory-bounded store of responses by key and variant, shared by all event loops. The caller decides what to store and for how long. <p>Lookups are lock-free: they read an immutable list from a concurrent map and set a flag. Changes hold the store's monitor. Eviction uses the second-chance approximation of LRU: the oldest entry is evicted unless it has been used since it was last the oldest. <p>Entries are reference-counted. Their blocks count against the budget from the first byte received until the last reader finishes, so slow servers and clients cannot make the store exceed it. */
 final class ObjectStore {
 
     /** The unit of accounting, as in HAProxy. */
     static final int BLOCK_BYTES = 1024;
 
-    /** Bounds the time under the monitor when everything is in use. */
+    /** Bounds the time that the monitor is held when all entries are in use. */
     private static final int MAX_SECOND_CHANCES = 256;
 
     private final long maxObjectBytes;
@@ -38,7 +27,7 @@ final class ObjectStore {
     private final AtomicLong freeBlocks;
     private final Map<String, List<Entry>> index = new ConcurrentHashMap<>();
 
-    /** The entries of the index, the next to be evicted first. */
+    /** The indexed entries in eviction order. */
     private final SequencedSet<Entry> queue = new LinkedHashSet<>();
 
     ObjectStore(long totalBytes, long maxObjectBytes, int maxVariants) {
@@ -47,7 +36,7 @@ final class ObjectStore {
         this.maxVariants = maxVariants;
     }
 
-    /** A complete, unexpired response for a request, which the caller has to release; or null. */
+    /** Returns a complete, unexpired response that matches the request, or null. The caller must release it. */
     @Nullable Entry find(String key, SelectingFields request, long nowNs) {
         for (Entry entry : variants(key)) {
             if (entry.complete
@@ -61,13 +50,7 @@ final class ObjectStore {
         return null;
     }
 
-    /**
-     * Begins to store a response in place of those that its request would have found.
-     *
-     * @param bodyBytes as far as they are announced
-     * @return the entry, which the caller has to fill and release; null if there is no room, or the
-     *     same variant is there already
-     */
+    /** Starts storing a response, replacing those that match its request. @param bodyBytes the announced body length, or 0 if unknown @return the entry, which the caller must fill and release; null if there is no space or the variant already exists */
     synchronized @Nullable Entry begin(
             Metadata metadata, SelectingFields request, long bodyBytes, long nowNs) {
         for (Entry other : variants(metadata.key())) {
@@ -91,12 +74,12 @@ final class ObjectStore {
         return entry;
     }
 
-    /** Forgets all variants, those being stored too. */
+    /** Removes all variants of a key, including those still being stored. */
     synchronized void invalidate(String key) {
         variants(key).forEach(this::remove);
     }
 
-    /** What it holds now. */
+    /** Returns a snapshot of the entries. */
     List<Entry> entries() {
         return index.values().stream().flatMap(List::stream).toList();
     }
@@ -145,12 +128,12 @@ final class ObjectStore {
         return true;
     }
 
-    /** One response. Until it is complete only the thread that fills it may touch its body. */
+    /** One cached response. Until it is complete, only the writing thread may access its body. */
     final class Entry {
         private final Metadata metadata;
         private final StoredBody body = new StoredBody();
 
-        /** At first the index and whoever fills it. */
+        /** Starts at 2: one for the index and one for the writer. */
         private final AtomicInteger references = new AtomicInteger(2);
 
         private final AtomicLong sizeBytes = new AtomicLong();
@@ -177,12 +160,12 @@ final class ObjectStore {
             return Math.ceilDiv(sizeBytes(), BLOCK_BYTES);
         }
 
-        /** How many fill or read an entry of the index. */
+        /** Returns the number of writers and readers of an indexed entry. */
         int holders() {
             return Math.max(0, references.get() - 1);
         }
 
-        /** Takes a piece of the body; after false it can only be released. */
+        /** Appends body data. Returns false if it does not fit, after which the entry can only be released. */
         boolean append(ByteBuf data) {
             if (!grow(data.readableBytes())) {
                 return false;
@@ -191,7 +174,7 @@ final class ObjectStore {
             return true;
         }
 
-        /** The body is whole: from now on it can be found. */
+        /** Completes the body, which makes the entry visible to lookups. */
         void finish(String trailers) {
             if (grow(trailers.length())) {
                 body.finish(trailers);
@@ -199,7 +182,7 @@ final class ObjectStore {
             }
         }
 
-        /** Its holder is done with it; one that is not complete is forgotten. */
+        /** Releases the caller's reference. An incomplete entry is removed. */
         void release() {
             if (!complete) {
                 remove(this);

@@ -5,13 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * A body without its framing, in segments: no array is large. Written by one thread, then only
- * read.
- */
+/** A body without framing, stored in segments to avoid large arrays. One thread writes it; afterwards it is read-only. */
 public final class StoredBody {
 
-    /** One TLS record, one frame of HTTP/2. */
+    /** The size of one TLS record or one HTTP/2 frame. */
     private static final int SEGMENT_BYTES = 16_384;
 
     private final List<byte[]> segments = new ArrayList<>();
@@ -21,17 +18,17 @@ public final class StoredBody {
 
     StoredBody() {}
 
-    /** Of a finished body; none is empty. To be read only. */
+    /** Returns the non-empty segments of a finished body. The caller must not modify them. */
     public List<byte[]> segments() {
         return segments;
     }
 
-    /** Lines, each with its CRLF. */
+    /** Returns the trailer lines, each ending in CRLF. */
     public String trailers() {
         return trailers;
     }
 
-    /** Takes all that is readable. */
+    /** Appends all readable bytes. */
     void append(ByteBuf data) {
         while (data.isReadable()) {
             int count = Math.min(data.readableBytes(), SEGMENT_BYTES - openBytes);

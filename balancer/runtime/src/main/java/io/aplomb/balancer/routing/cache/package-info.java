@@ -1,4 +1,4 @@
-/** Responses kept in memory: a bounded store, and the policy of {@code cache} sections on it. */
+/** In-memory response cache: a bounded store and the policy of the {@code cache} sections. */
 @NullMarked
 package io.aplomb.balancer.routing.cache;
 

@@ -7,29 +7,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a client accepts of the algorithms allowed (RFC 9110 section 12.5.3). */
+/** Content coding negotiation between the client and the allowed algorithms (RFC 9110 section 12.5.3). */
 final class AcceptedCoding {
 
     private static final int FULL_QUALITY = 1_000;
 
-    /** The digits of a quality value: 0 to 1 with up to three decimals. */
+    /** A quality value: 0 to 1 with up to three decimals. */
     private static final Pattern QUALITY = Pattern.compile("([01])(?:\\.([0-9]{0,3}))?");
 
-    /**
-     * Browsers that say they take compressed answers and fail: all of that name but Internet
-     * Explorer 6 with its second service pack, and later ones.
-     */
+    /** Browsers that accept compressed responses but mishandle them: all Mozilla/4 agents except Internet Explorer 6 SP2 and later. */
     private static final Pattern BROKEN_BROWSER =
             Pattern.compile("Mozilla/4(?!.{16}MSIE (?:[7-9]|6.{20}SV1))");
 
     private AcceptedCoding() {}
 
-    /**
-     * The algorithm of the coding the client likes best; of equals, its first.
-     *
-     * @param allowed the preferred first
-     * @return null when it takes none of them
-     */
+    /** Returns the algorithm with the client's highest quality value; ties go to the one that the client lists first. @param allowed the algorithms in order of preference @return null if the client accepts none of them */
     static @Nullable Algorithm choose(HttpHead request, List<Algorithm> allowed) {
         Algorithm best = null;
         int bestQuality = 0;
@@ -63,7 +55,7 @@ final class AcceptedCoding {
         return null;
     }
 
-    /** In thousandths; whoever gives none, or none that can be read, likes it fully. */
+    /** Returns the quality in thousandths. A missing or malformed value counts as 1. */
     private static int quality(String[] parts) {
         for (int i = 1; i < parts.length; i++) {
             String parameter = parts[i].strip();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Which responses are compressed, and what their heads say then (manual 4.2). */
+/** Rules for which responses are compressed and how their heads change (manual 4.2). */
 final class CompressibleResponse {
 
     private static final String CHUNKED = "chunked";
@@ -20,12 +20,7 @@ final class CompressibleResponse {
 
     private CompressibleResponse() {}
 
-    /**
-     * Whether the manual's conditions hold.
-     *
-     * @param body how the response's body is framed
-     * @param types beginnings of content types, none for all
-     */
+    /** Returns whether the response meets the manual's conditions. @param body the framing of the response body @param types content type prefixes, or empty for all types */
     static boolean test(HttpHead head, BodyKind body, List<String> types) {
         int status = head.status();
         boolean measured =
@@ -52,7 +47,7 @@ final class CompressibleResponse {
         return text.regionMatches(true, 0, beginning, 0, beginning.length());
     }
 
-    /** A tag that cannot be made weak would promise the same octets. */
+    /** Checks that the ETag is absent or can be made weak; otherwise it would claim byte-identical content. */
     private static boolean hasCleanTag(HttpHead head) {
         return switch (head.count(FieldName.ETAG)) {
             case 0 -> true;
@@ -61,11 +56,7 @@ final class CompressibleResponse {
         };
     }
 
-    /**
-     * Makes the head that of the compressed response.
-     *
-     * @return false when there is no room for that: the response then passes as it is
-     */
+    /** Rewrites the head for the compressed response. @return false if the head has no space left, in which case the response passes uncompressed */
     static boolean rewrite(HttpHead head, Algorithm algorithm) {
         boolean chunked = head.isChunked();
         boolean done =

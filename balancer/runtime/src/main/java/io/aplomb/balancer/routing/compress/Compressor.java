@@ -5,20 +5,20 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.zip.Deflater;
 
-/** Raw deflate (RFC 1951) of one body. For the thread of its loop. */
+/** Raw deflate compressor (RFC 1951) for one body. Confined to one event loop. */
 sealed interface Compressor {
 
     void write(ByteBuffer data, ByteBuf out);
 
-    /** Gives out all that was written. */
+    /** Outputs all data written so far. */
     void flush(ByteBuf out);
 
     void finish(ByteBuf out);
 
-    /** The JDK's, which has one size. */
+    /** Compressor based on the JDK's {@link Deflater}, whose window and memory sizes are fixed. */
     record Standard(Deflater deflater) implements Compressor {
 
-        /** More than the mark of a flush takes, which would else come twice. */
+        /** Larger than a flush marker, which would otherwise be emitted twice. */
         private static final int LEAST_ROOM_BYTES = 64;
 
         @Override
@@ -45,7 +45,7 @@ sealed interface Compressor {
             }
         }
 
-        /** Whether it filled all the room there was, so that there may be more. */
+        /** Returns whether the output buffer was filled, in which case more output may be pending. */
         private boolean deflate(ByteBuf out, int flush) {
             out.ensureWritable(LEAST_ROOM_BYTES);
             ByteBuffer room = out.nioBuffer(out.writerIndex(), out.writableBytes());
@@ -55,7 +55,7 @@ sealed interface Compressor {
         }
     }
 
-    /** Of the size that {@code tune.zlib.*} asks for. */
+    /** Compressor based on zlib, with the sizes set by {@code tune.zlib.*}. */
     record Tuned(ZlibStream zlib) implements Compressor {
         @Override
         public void write(ByteBuffer data, ByteBuf out) {

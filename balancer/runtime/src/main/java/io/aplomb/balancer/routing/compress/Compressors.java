@@ -14,15 +14,15 @@ import java.util.zip.Deflater;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The compressors of one loop, used again and again, and whether it has time for one more. */
+/** Compressor pool of one event loop, which also enforces the limits on compression. */
 final class Compressors {
 
     private static final Logger LOG = LoggerFactory.getLogger(Compressors.class);
 
-    /** Each holds about 256 KiB. */
+    /** Maximum number of idle compressors; each holds about 256 KiB. */
     private static final int MAX_IDLE = 16;
 
-    /** How long a reading of the processor's clock serves. */
+    /** Interval between CPU usage measurements. */
     private static final long MEASURE_NS = 500_000_000;
 
     private static final int ALL_PERCENT = 100;
@@ -41,10 +41,7 @@ final class Compressors {
         this.usedAtNs = threads.getCurrentThreadCpuTime();
     }
 
-    /**
-     * Whether the limits leave room for one more response; if so it counts in {@link
-     * RunningProxies#compressions}.
-     */
+    /** Returns whether the limits allow compressing another response, and if so counts it in {@link RunningProxies#compressions}. */
     boolean admit(Compression.Limits limits, RunningProxies proxies) {
         return (limits.cpuPercent() >= ALL_PERCENT || busyPercent() <= limits.cpuPercent())
                 && (proxies.compressedBytesPerSecond() == 0
@@ -52,7 +49,7 @@ final class Compressors {
                 && proxies.compressions().tryIncrement(zlib(limits).maxCompressors());
     }
 
-    /** The settings that can be had on this machine. */
+    /** Returns the configured zlib settings, or the default sizes if libz is not installed. */
     private Compression.Zlib zlib(Compression.Limits limits) {
         Compression.Zlib usual = Compression.Zlib.DEFAULT;
         Compression.Zlib wanted = Objects.requireNonNullElse(limits.zlib(), usual);
@@ -75,7 +72,7 @@ final class Compressors {
         return rate;
     }
 
-    /** How much of a processor the loop has used of late. */
+    /** Returns the loop's recent CPU usage in percent. */
     private long busyPercent() {
         long sinceNs = loop.nowNs() - measuredAtNs;
         if (sinceNs >= MEASURE_NS) {
@@ -104,7 +101,7 @@ final class Compressors {
         return found;
     }
 
-    /** Where memory is limited, none is kept idle. */
+    /** Returns a compressor to the pool. None is kept idle if compression memory is limited. */
     void giveBack(Compressor compressor, Compression.Limits limits) {
         switch (compressor) {
             case Compressor.Standard(Deflater deflater)

@@ -8,10 +8,10 @@ import java.util.zip.CRC32;
 import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
-/** Turns one body into its compressed form, piece by piece. For the thread of its loop. */
+/** Incremental encoder of one body into a content coding. Confined to one event loop. */
 final class Encoder {
 
-    /** RFC 1952 section 2.3: deflate, no name, no time, from Unix. */
+    /** RFC 1952 section 2.3: deflate, no file name, no timestamp, OS Unix. */
     private static final byte[] GZIP_HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, 3};
 
     /** RFC 1950 section 2.2: deflate with a window of 32 KiB. */
@@ -23,9 +23,7 @@ final class Encoder {
     private boolean begun;
     private long taken;
 
-    /**
-     * @param compressor without a wrapping of its own, at its beginning; borrowed
-     */
+    /** Creates an encoder. @param compressor a fresh raw deflate compressor, which the caller continues to own */
     Encoder(Algorithm algorithm, Compressor compressor) {
         this.algorithm = algorithm;
         this.compressor = compressor;
@@ -37,7 +35,7 @@ final class Encoder {
                 };
     }
 
-    /** Takes so many octets of the body from {@code in}. */
+    /** Encodes {@code count} body bytes from {@code in}. */
     void take(ByteBuf in, int count, ByteBuf out) {
         if (algorithm == Algorithm.IDENTITY) {
             out.writeBytes(in, count);
@@ -53,14 +51,14 @@ final class Encoder {
         taken += count;
     }
 
-    /** Gives out all that was taken, so that the client can read it now. */
+    /** Outputs all pending data so that the client can decode it now. */
     void flush(ByteBuf out) {
         if (algorithm != Algorithm.IDENTITY) {
             compressor.flush(out);
         }
     }
 
-    /** The body is complete. */
+    /** Ends the body and writes the trailer. */
     void finish(ByteBuf out) {
         if (algorithm == Algorithm.IDENTITY) {
             return;

@@ -10,15 +10,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 
-/**
- * Compresses the statistics page and the metrics under the conditions that hold for a server's
- * response.
- */
+/** Compresses the statistics page and the metrics export under the same conditions as a server response. */
 public final class PageCompression {
 
     private PageCompression() {}
 
-    /** The page compressed, or as it is. Its head is the stream's response head. */
+    /** Returns the compressed page, or the original if compression does not apply. The page's head must be the stream's response head. */
     public static PreparedReply of(PreparedReply page, SessionContext session, Stream stream) {
         HttpHead head = stream.responseHead();
         ResponseCompression compression =

@@ -17,14 +17,10 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The compression of one response: {@link #ofRequest} before the request goes out, {@link #decide}
- * when the response's head is there, {@link #begin} when it goes on, then its body, and {@link
- * #close} whatever happened. On the loop of its stream.
- */
+/** Compression of one response. Call {@link #ofRequest} before sending the request, {@link #decide} when the response head arrives and {@link #begin} when forwarding it, then pass the body. Always call {@link #close}. Confined to the stream's event loop. */
 public final class ResponseCompression {
 
-    /** Room in front of a chunk for its size, which is known last. */
+    /** Space reserved in front of a chunk for its size line, which is known last. */
     private static final int SIZE_BYTES = 10;
 
     private static final int LEAST_CHUNK_BYTES = 256;
@@ -46,11 +42,7 @@ public final class ResponseCompression {
         this.compressors = session.local(Compressors.class, Compressors::new);
     }
 
-    /**
-     * Looks what the client accepts, and with {@code compression offload} keeps it from the server.
-     *
-     * @return null when the response will not be compressed
-     */
+    /** Negotiates the algorithm with the client. With {@code compression offload}, also removes Accept-Encoding from the request. @return null if the response will not be compressed */
     public static @Nullable ResponseCompression ofRequest(
             SessionContext session, Stream stream, HttpHead request) {
         Compression front = stream.frontendConfig().http().compression();
@@ -79,7 +71,7 @@ public final class ResponseCompression {
         return compression != null && compression.offload();
     }
 
-    /** The backend's word counts before the frontend's. */
+    /** Returns the backend's setting if it has one, otherwise the frontend's. */
     private static <T> List<T> prefer(
             @Nullable Compression back,
             @Nullable Compression front,
@@ -88,7 +80,7 @@ public final class ResponseCompression {
         return !first.isEmpty() || front == null ? first : part.apply(front);
     }
 
-    /** Decides by the response as the server sent it, before any rule changes it. */
+    /** Decides whether to compress, based on the response as the server sent it, before any rule changes it. */
     public void decide(HttpHead response, BodyKind body) {
         List<String> types =
                 prefer(
@@ -105,11 +97,7 @@ public final class ResponseCompression {
         return session.proxies().config().global().tuning().compression();
     }
 
-    /**
-     * Rewrites the head that goes to the client.
-     *
-     * @return whether the body has to pass through here
-     */
+    /** Rewrites the response head for the client. @return whether the body must be passed to this object */
     public boolean begin(HttpHead response) {
         if (!decided || !CompressibleResponse.rewrite(response, algorithm)) {
             return false;
@@ -120,7 +108,7 @@ public final class ResponseCompression {
         return true;
     }
 
-    /** Takes so many octets of the body, without framing. */
+    /** Compresses {@code count} body bytes, which must not include framing. */
     public void take(ByteBuf in, int count) {
         stream.count(
                 algorithm == Algorithm.IDENTITY
@@ -130,7 +118,7 @@ public final class ResponseCompression {
         encoder().take(in, count, chunk(count));
     }
 
-    /** What the client can have now, framed; null when nothing was taken since the last time. */
+    /** Returns the pending output as a chunk, or null if there has been no input since the last flush. */
     public @Nullable ByteBuf flush() {
         ByteBuf out = chunk;
         if (out == null) {
@@ -142,11 +130,7 @@ public final class ResponseCompression {
         return out;
     }
 
-    /**
-     * The end of the body, framed.
-     *
-     * @param trailers lines, each with its CRLF
-     */
+    /** Returns the remaining output and the last chunk. @param trailers the trailer lines, each ending in CRLF */
     public ByteBuf finish(String trailers) {
         ByteBuf out = chunk(0);
         encoder().finish(out);
@@ -172,7 +156,7 @@ public final class ResponseCompression {
         return present;
     }
 
-    /** Writes the chunk's size in front of it; one without content would end the body. */
+    /** Writes the size line in front of the chunk. An empty chunk is dropped, since it would end the body. */
     private void frame(ByteBuf out) {
         int size = out.writerIndex() - SIZE_BYTES;
         if (size == 0) {
@@ -188,7 +172,7 @@ public final class ResponseCompression {
         out.readerIndex(start).writeShort(CRLF);
     }
 
-    /** The response is over, complete or not. */
+    /** Releases all resources, whether or not the response is complete. */
     public void close() {
         if (chunk != null) {
             chunk.release();

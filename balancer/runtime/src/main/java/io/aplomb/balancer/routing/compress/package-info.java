@@ -1,8 +1,4 @@
-/**
- * Compression of responses as HAProxy does it (manual 4.2 {@code compression}): what the client
- * accepts is noted before its request goes out, the response's head decides, its body passes
- * through an encoder and goes out in chunks.
- */
+/** Response compression compatible with HAProxy (manual 4.2, {@code compression}). The coding is negotiated before the request is forwarded, the response head determines whether to compress, and the encoded body is sent in chunks. */
 @NullMarked
 package io.aplomb.balancer.routing.compress;
 

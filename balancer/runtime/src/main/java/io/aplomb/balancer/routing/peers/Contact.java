@@ -1,18 +1,15 @@
 package io.aplomb.balancer.routing.peers;
 
-/**
- * When a connection to one peer is to be made, kept alive and given up. Times in milliseconds of
- * one clock.
- */
+/** Timers that determine when to connect to a peer, send a heartbeat or disconnect. Times are monotonic milliseconds. */
 final class Contact {
 
-    /** HAProxy's own interval. */
+    /** The same interval as in HAProxy. */
     private static final long HEARTBEAT_MS = 3_000;
 
-    /** Three heartbeats that did not come. */
+    /** Allows for three missed heartbeats. */
     private static final long SILENCE_MS = 10_000;
 
-    /** How long who is called may take to answer the greeting. */
+    /** Time allowed for the peer to respond to the hello message. */
     private static final long GREETING_MS = 5_000;
 
     private static final long RETRY_MS = 1_000;
@@ -23,7 +20,7 @@ final class Contact {
         TOGETHER
     }
 
-    /** What is to be done now. */
+    /** The action that is due. */
     enum Step {
         NOTHING,
         CALL,
@@ -62,19 +59,14 @@ final class Contact {
         spokeMs = nowMs;
     }
 
-    /** The greeting went well, whoever called. */
+    /** Records a successful handshake in either direction. */
     void together(long nowMs) {
         state = State.TOGETHER;
         heardMs = nowMs;
         spokeMs = nowMs;
     }
 
-    /**
-     * The connection has ended.
-     *
-     * @param chanceMs two peers that called each other at the same time, and hung up for that, must
-     *     not do so again
-     */
+    /** Records the end of the connection. @param chanceMs random delay, so that two peers that connected to each other simultaneously do not collide again */
     void apart(long nowMs, long chanceMs) {
         state = State.APART;
         callAtMs = nowMs + RETRY_MS + chanceMs;
@@ -88,12 +80,12 @@ final class Contact {
         spokeMs = nowMs;
     }
 
-    /** How long until the next call; 0 when there is none to come. */
+    /** Returns the time until the next connection attempt, or 0 if none is scheduled. */
     long callsInMs(long nowMs) {
         return state == State.APART ? Math.max(0, callAtMs - nowMs) : 0;
     }
 
-    /** How long until the next heartbeat, while there is a connection. */
+    /** Returns the time until the next heartbeat on an established connection. */
     long beatsInMs(long nowMs) {
         return Math.max(0, spokeMs + HEARTBEAT_MS - nowMs);
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Key and data of an entry, in the form that the shape of its table gives them. */
+/** Codec for the key and data of a stick table entry, whose layout depends on the table definition. */
 final class EntryCodec {
 
     private static final long INTEGER_BITS = 0xFFFF_FFFFL;
@@ -34,13 +34,13 @@ final class EntryCodec {
             case Value.IpValue(IpAddress address) -> out.writeBytes(address.toBytes());
             case Value.BinaryValue(byte[] octets) -> out.writeBytes(octets);
             case Value.BoolValue _, Value.MethodValue _ ->
-                    throw new IllegalArgumentException("no key of a table: " + key);
+                    throw new IllegalArgumentException("not a table key: " + key);
         }
     }
 
     private static void writeValue(ByteBuf out, @Nullable StoredValue value, ServerNames names) {
         switch (value) {
-            case null -> throw new IllegalArgumentException("an entry without all its data");
+            case null -> throw new IllegalArgumentException("entry lacks a stored data type");
             case StoredValue.Name(String name) -> names.write(out, name);
             case StoredValue.Numbers(List<Long> elements) ->
                     elements.forEach(number -> Varint.write(out, number));
@@ -54,12 +54,7 @@ final class EntryCodec {
         }
     }
 
-    /**
-     * An entry of another machine.
-     *
-     * @param own our table, which has keys as the other one
-     * @param theirs what the other machine stores
-     */
+    /** Decodes an entry from a peer. @param own the local table, which has the same key type @param theirs the peer's table, which determines the data columns */
     static EntryState read(
             PeerMessage.Update update, TableShape own, TableShape theirs, ServerNames names)
             throws PeerFault {
@@ -77,7 +72,7 @@ final class EntryCodec {
             return Value.of(MessageReader.text(in));
         }
         if (in.readableBytes() < table.keyLength()) {
-            throw PeerFault.malformed("a message that ends within a key");
+            throw PeerFault.malformed("message truncated inside a key");
         }
         if (table.hasIntegerKeys()) {
             return Value.of(in.readInt() & INTEGER_BITS);
@@ -101,7 +96,8 @@ final class EntryCodec {
         }
         List<StoredValue.Rate> rates = new ArrayList<>();
         for (int i = 0; i < column.elements(); i++) {
-            // Clocks count in 32 bits there: a rate never used began "before" the clock did.
+            // HAProxy's clock has 32 bits, and an unused rate appears to start before that clock
+            // did.
             long ageMs = Varint.read(in) & INTEGER_BITS;
             rates.add(new StoredValue.Rate(ageMs, Varint.read(in), Varint.read(in)));
         }

@@ -4,26 +4,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The three lines with which who connects begins (peers-v2.0.txt, "Hello Message").
- *
- * @param minorVersion of version 2
- * @param to the name of who is called
- * @param from the name of who calls
- * @param process the caller's pid
- */
+/** The three-line hello message that the connecting peer sends (peers-v2.0.txt, "Hello Message"). @param minorVersion the minor version of protocol version 2 @param to the receiver's name @param from the sender's name @param process the sender's process id */
 record Greeting(int minorVersion, String to, String from, long process) {
 
-    /** Lines it has. */
+    /** Number of lines in the message. */
     static final int LINES = 3;
 
-    /** The latest version, with updates that say how long an entry has left. */
+    /** The latest version, in which updates can carry an entry's remaining lifetime. */
     static final int MINOR_VERSION = 1;
 
     private static final Pattern VERSION = Pattern.compile("HAProxyS 2\\.[01]");
     private static final Pattern CALLER = Pattern.compile("\\S+ [0-9]{1,18}( [0-9]+)?");
 
-    /** What is answered to a greeting (peers-v2.0.txt, "Status Message"). */
+    /** Response to a hello message (peers-v2.0.txt, "Status Message"). */
     enum Status {
         CONNECTING(100, "CONN"),
         CONNECTED(110, "HSHK"),
@@ -42,7 +35,7 @@ record Greeting(int minorVersion, String to, String from, long process) {
             this.word = word;
         }
 
-        /** The word of {@code show peers}. */
+        /** Returns the abbreviation used in {@code show peers}. */
         String word() {
             return word;
         }
@@ -65,7 +58,7 @@ record Greeting(int minorVersion, String to, String from, long process) {
         return "HAProxyS 2." + minorVersion + "\n" + to + "\n" + from + " " + process + " 1\n";
     }
 
-    /** What is wrong with the lines that have come so far, or null. */
+    /** Validates the lines received so far. Returns the error status, or null if they are valid. */
     static @Nullable Status complaint(List<String> lines) {
         String first = lines.getFirst();
         if (!first.startsWith("HAProxyS ")) {
@@ -78,7 +71,7 @@ record Greeting(int minorVersion, String to, String from, long process) {
         return whole ? null : Status.BAD_PROTOCOL;
     }
 
-    /** The greeting of three lines without a complaint. */
+    /** Parses three validated lines. */
     static Greeting of(List<String> lines) {
         String version = lines.getFirst();
         String[] caller = lines.getLast().split(" ", -1);

@@ -10,16 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a process that ends gives its tables to the one that follows it on this machine
- * (peers-v2.0.txt, "Resync from local old process"): it calls the address at which it listened
- * itself, where the new one listens now, and tells everything unasked.
- *
- * <p>Where nobody listens nobody follows, and there is nothing to do.
- */
+/** Transfers the stick tables of a stopping process to its successor on the same machine (peers-v2.0.txt, "Resync from local old process"). Connects to its own former address, on which the successor now listens, and sends all entries without being asked. <p>If nothing listens there, no successor exists and the handover ends. */
 final class Handover implements PeerConnection.Host {
 
-    /** How often a successor that is not ready is called again, and how long after another. */
+    /** Maximum number of connection attempts to a successor that is not ready. */
     private static final int CALLS = 10;
 
     private static final long AGAIN_MS = 500;
@@ -33,10 +27,7 @@ final class Handover implements PeerConnection.Host {
     private boolean waits;
     private boolean taken;
 
-    /**
-     * @param caller calls the address of a peer
-     * @param done completed with whether the tables were taken
-     */
+    /** Creates the handover. @param caller connects to a peer's address @param done completed with whether the successor confirmed the transfer */
     Handover(
             PeersSection section,
             List<TableLink> tables,
@@ -50,7 +41,7 @@ final class Handover implements PeerConnection.Host {
         this.done = done;
     }
 
-    /** Begins; on the loop of the peers. */
+    /** Starts a connection attempt. Must run on the peers event loop. */
     void call() {
         calls++;
         waits = false;
@@ -95,7 +86,7 @@ final class Handover implements PeerConnection.Host {
 
     @Override
     public void faulty(PeerConnection connection, PeerFault fault) {
-        // The connection ends, and with it the attempt.
+        // The connection closes, which ends the attempt.
     }
 
     @Override

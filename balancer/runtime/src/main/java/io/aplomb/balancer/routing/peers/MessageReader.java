@@ -13,13 +13,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Octets to messages. */
+/** Decoder for peers protocol messages. */
 final class MessageReader {
 
-    /** HAProxy's own limit is its {@code tune.bufsize}, of 16 KiB unless changed. */
+    /** Maximum payload size. HAProxy's limit is its {@code tune.bufsize}, 16 KiB by default. */
     static final int MAX_CONTENT = 1 << 18;
 
-    /** Most elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
+    /** Maximum number of elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
     private static final int MAX_ELEMENTS = 100;
 
     private static final int HEAD = 2;
@@ -27,11 +27,7 @@ final class MessageReader {
 
     private MessageReader() {}
 
-    /**
-     * The next message, or null if it has not arrived whole; the buffer is then as it was.
-     *
-     * @throws PeerFault for what is against the protocol
-     */
+    /** Decodes the next message. Returns null and leaves the buffer unchanged if it is incomplete. @throws PeerFault if the input violates the protocol */
     static @Nullable PeerMessage next(ByteBuf in) throws PeerFault {
         if (in.readableBytes() < HEAD) {
             return null;
@@ -60,7 +56,7 @@ final class MessageReader {
             return Complaint.values()[type];
         }
         if (messageClass == MessageWriter.RESERVED_CLASS) {
-            throw PeerFault.malformed("a message of the reserved class");
+            throw PeerFault.malformed("message of the reserved class");
         }
         return new PeerMessage.Unknown();
     }
@@ -110,7 +106,7 @@ final class MessageReader {
 
     private static int fixed(ByteBuf content) throws PeerFault {
         if (content.readableBytes() < Integer.BYTES) {
-            throw PeerFault.malformed("a message that ends within a number");
+            throw PeerFault.malformed("message truncated inside a number");
         }
         return content.readInt();
     }
@@ -121,7 +117,7 @@ final class MessageReader {
         int keyType = Varint.readInt(content, Integer.MAX_VALUE);
         int keyLength = Varint.readInt(content, Integer.MAX_VALUE);
         long stored = Varint.read(content);
-        // Version 2.0 ends here: such a machine stores no arrays.
+        // Version 2.0 definitions end here; such peers store no arrays.
         long expireMs = content.isReadable() ? Varint.read(content) : 0;
         List<Column> columns = new ArrayList<>();
         for (int number = 0; number < Columns.ORDER.size(); number++) {
@@ -138,18 +134,18 @@ final class MessageReader {
             return new Column(type, 1, 0);
         }
         if (Varint.read(content) != number) {
-            throw PeerFault.malformed("parameters of another data type than " + type.keyword());
+            throw PeerFault.malformed("parameters do not belong to data type " + type.keyword());
         }
         int elements = type.isArray() ? Varint.readInt(content, MAX_ELEMENTS) : 1;
         long periodMs = type.isRate() ? Varint.read(content) : 0;
         return new Column(type, elements, periodMs);
     }
 
-    /** A text with its length before it. */
+    /** Decodes a length-prefixed string. */
     static String text(ByteBuf content) throws PeerFault {
         int length = Varint.readInt(content, MAX_CONTENT);
         if (content.readableBytes() < length) {
-            throw PeerFault.malformed("a message that ends within a text");
+            throw PeerFault.malformed("message truncated inside a string");
         }
         return content.readString(length, StandardCharsets.ISO_8859_1);
     }

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
-/** Messages to octets. */
+/** Encoder for peers protocol messages. */
 final class MessageWriter {
 
     static final int CONTROL_CLASS = 0;
@@ -16,7 +16,7 @@ final class MessageWriter {
     static final int TABLE_CLASS = 10;
     static final int RESERVED_CLASS = 255;
 
-    /** Types from here on are followed by a length and as many octets. */
+    /** Message types from this value upwards have a length-prefixed payload. */
     static final int WITH_CONTENT = 0x80;
 
     static final int UPDATE = 0x80;
@@ -69,7 +69,7 @@ final class MessageWriter {
         write(out, DEFINITION, content);
     }
 
-    /** A message about a table, with its length before the content. */
+    /** Writes a stick table message with a length-prefixed payload. */
     static void write(ByteBuf out, int type, ByteBuf content) {
         out.writeByte(TABLE_CLASS).writeByte(type);
         Varint.write(out, content.readableBytes());

@@ -11,28 +11,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One connection with a peer: the greeting, then what its {@link PeerSession} says. */
+/** Handler for one peer connection. Performs the handshake and then delegates to a {@link PeerSession}. */
 final class PeerConnection extends ByteToMessageDecoder {
 
-    /** Names of hosts have at most 255 octets, and there is a pid. */
+    /** Fits a host name of up to 255 bytes and a process id. */
     private static final int MAX_LINE = 512;
 
-    /** Who knows the peers. Called on the loop of the connection. */
+    /** Owner of the connection. Its methods are called on the connection's event loop. */
     interface Host {
-        /**
-         * Somebody calls: the answer, with {@link PeerConnection#begin} called before SUCCESS; null
-         * to hang up without one.
-         */
+        /** Handles an incoming hello message. Returns the response status, or null to close without one. Must call {@link PeerConnection#begin} before returning SUCCESS. */
         @Nullable Status greeted(PeerConnection connection, Greeting greeting);
 
-        /** Who was called has answered; with SUCCESS {@link PeerConnection#begin} is called. */
+        /** Handles the response to the local hello message. Must call {@link PeerConnection#begin} on SUCCESS. */
         void answered(PeerConnection connection, @Nullable Status status);
 
         void heard(PeerConnection connection, PeerMessage message);
 
         void faulty(PeerConnection connection, PeerFault fault);
 
-        /** A time in milliseconds that never goes back. */
+        /** Returns the monotonic time in milliseconds. */
         long nowMs();
 
         void ended(PeerConnection connection);
@@ -45,30 +42,28 @@ final class PeerConnection extends ByteToMessageDecoder {
     private @Nullable PeerSession session;
     private boolean closed;
 
-    /**
-     * @param greeting what to begin with; null to wait for the other side's
-     */
+    /** Creates the handler. @param greeting the hello message to send, or null to wait for the peer's */
     PeerConnection(Host host, @Nullable Greeting greeting) {
         this.host = host;
         this.greeting = greeting;
     }
 
-    /** From now on the session speaks. */
+    /** Hands all further traffic to the session. */
     void begin(PeerSession speaking) {
         session = speaking;
     }
 
-    /** There is no connection. */
+    /** Reports that connecting failed. */
     void failed() {
         host.ended(this);
     }
 
-    /** Whether the greeting was said, and is not answered yet. */
+    /** Returns whether the hello message has been sent but not answered. */
     boolean awaitsAnswer() {
         return greeting != null && session == null && context != null;
     }
 
-    /** Says what there is to say, as far as the peer takes it. */
+    /** Sends the session's pending messages for as long as the channel is writable. */
     void say() {
         ChannelHandlerContext open = context;
         PeerSession speaking = session;
@@ -122,8 +117,8 @@ final class PeerConnection extends ByteToMessageDecoder {
     public void channelActive(ChannelHandlerContext opened) {
         context = opened;
         if (closed) {
-            // Given up while it connected. Its greeting would make the peer drop the connection in
-            // use.
+            // Abandoned while connecting. Sending the hello would make the peer drop its active
+            // connection.
             close();
         } else if (greeting != null) {
             write(opened, line(opened, greeting.text()));
@@ -164,7 +159,7 @@ final class PeerConnection extends ByteToMessageDecoder {
     private void readLine(ChannelHandlerContext open, ByteBuf in) throws PeerFault {
         int length = in.bytesBefore((byte) '\n');
         if (length > MAX_LINE || (length < 0 && in.readableBytes() > MAX_LINE)) {
-            throw PeerFault.malformed("a greeting with long lines");
+            throw PeerFault.malformed("hello message line is too long");
         }
         if (length < 0) {
             return;
@@ -218,7 +213,7 @@ final class PeerConnection extends ByteToMessageDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext open, Throwable cause) {
-        // A connection that fails is one that ended: it is made again.
+        // Treat a failure like a close; the owner reconnects.
         ChannelFuture _ = open.close();
     }
 }

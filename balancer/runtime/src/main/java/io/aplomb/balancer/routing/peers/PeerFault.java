@@ -2,7 +2,7 @@ package io.aplomb.balancer.routing.peers;
 
 import java.io.Serial;
 
-/** What another machine said against the protocol; its connection ends with this. */
+/** Signals a protocol violation by a peer, which closes the connection. */
 final class PeerFault extends Exception {
 
     @Serial private static final long serialVersionUID = 1;
@@ -20,10 +20,10 @@ final class PeerFault extends Exception {
 
     static PeerFault tooLong(long octets) {
         return new PeerFault(
-                PeerMessage.Complaint.SIZE_LIMIT, "a message of " + octets + " octets");
+                PeerMessage.Complaint.SIZE_LIMIT, "message too long: " + octets + " bytes");
     }
 
-    /** What the other machine is told. */
+    /** Returns the error message to send to the peer. */
     PeerMessage.Complaint complaint() {
         return complaint;
     }

@@ -31,11 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One {@code peers} section at work: its connections, and the changes of its tables on their way.
- *
- * <p>On the loop of the peers, except for what says otherwise.
- */
+/** Runtime of one {@code peers} section, which maintains its connections and replicates its table changes. <p>Confined to the peers event loop unless noted. */
 final class PeerGroup implements PeerConnection.Host {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerGroup.class);
@@ -45,13 +41,13 @@ final class PeerGroup implements PeerConnection.Host {
 
     private static final long TICK_MS = 250;
 
-    /** Who calls has to say who it is in this time, TLS included. */
+    /** Time allowed for an incoming connection to complete TLS and send its hello message. */
     private static final long GREETING_MS = 5_000;
 
-    /** Changes wait this long for others to go with them. */
+    /** Delay during which changes are batched. */
     private static final long GATHERING_MS = 10;
 
-    /** Peers that hung up on each other call again at different times. */
+    /** Maximum random delay that keeps two peers from reconnecting simultaneously. */
     private static final long CHANCE_MS = 2_000;
 
     private final PeersSection section;
@@ -64,7 +60,7 @@ final class PeerGroup implements PeerConnection.Host {
     private final AtomicBoolean gathering = new AtomicBoolean();
     private @Nullable ScheduledFuture<?> ticking;
 
-    /** To a process that ran on this machine before. */
+    /** The connection from the previous process on this machine. */
     private @Nullable PeerConnection former;
 
     private volatile List<PeerStatus> statuses = List.of();
@@ -119,17 +115,13 @@ final class PeerGroup implements PeerConnection.Host {
         }
     }
 
-    /**
-     * Leaves the others and gives the tables to the process that follows this one, if there is one.
-     *
-     * @param done completed with whether there was one
-     */
+    /** Disconnects from the peers and transfers the tables to the successor process, if any. @param done completed with whether a successor took them */
     void handOver(CompletableFuture<Boolean> done) {
         stop();
         new Handover(section, links(), this::dial, loop, done).call();
     }
 
-    /** Whether this is what a configuration asks for. From any thread. */
+    /** Returns whether this group matches the given configuration. Callable from any thread. */
     boolean is(PeersSection wanted, Collection<StickTable> itsTables, TlsContexts contexts) {
         return section.localPeer().equals(wanted.localPeer())
                 && section.peers().equals(wanted.peers())
@@ -140,7 +132,7 @@ final class PeerGroup implements PeerConnection.Host {
                 && trustsAs(contexts);
     }
 
-    /** A peer whose certificate is revoked must not stay connected. */
+    /** Returns whether the trust settings are unchanged. A peer with a revoked certificate must not stay connected. */
     private boolean trustsAs(TlsContexts newer) {
         Bind bind = section.bind();
         return (bind == null || bind.tls() == null || newer.admitsAs(bind, tls, bind))
@@ -152,37 +144,37 @@ final class PeerGroup implements PeerConnection.Host {
         return section.bind() == null ? null : section.bind().tls();
     }
 
-    /** Uses the certificates of another configuration from now on. From any thread. */
+    /** Switches to the certificates of another configuration. Callable from any thread. */
     void use(TlsContexts contexts) {
         tls = contexts;
     }
 
-    /** From any thread. */
+    /** Returns the section. Callable from any thread. */
     PeersSection section() {
         return section;
     }
 
-    /** How things stood a moment ago. From any thread. */
+    /** Returns the most recently published peer statuses. Callable from any thread. */
     List<PeerStatus> statuses() {
         return statuses;
     }
 
-    /** Whether all that others knew has been learnt. From any thread. */
+    /** Returns whether the initial resync is complete. Callable from any thread. */
     boolean isComplete() {
         return complete;
     }
 
-    /** How long a peer to learn from is still waited for. From any thread. */
+    /** Returns the remaining wait for a peer to resync from. Callable from any thread. */
     long resyncEndsInMs() {
         return resyncEndsMs - nowMs();
     }
 
-    /** Of a peer with which nothing was exchanged yet. From any thread. */
+    /** Returns the status of a peer that has never been connected. Callable from any thread. */
     PeerStatus initialStatus(Peer peer) {
         return new Remote(peer, links(), 0).status(0);
     }
 
-    /** Somebody changed an entry. From any thread. */
+    /** Schedules the sending of changed entries. Callable from any thread. */
     private void changed() {
         if (gathering.compareAndSet(false, true)) {
             ScheduledFuture<?> _ =
@@ -281,7 +273,7 @@ final class PeerGroup implements PeerConnection.Host {
         channel.pipeline().addLast(connection);
     }
 
-    /** Somebody came in: from any thread, not registered yet. */
+    /** Takes over an accepted, not yet registered connection. Callable from any thread. */
     void accepted(Channel channel) {
         Bind bind = section.bind();
         if (bind != null && bind.tls() != null) {
@@ -314,7 +306,7 @@ final class PeerGroup implements PeerConnection.Host {
     }
 
     private void warn(String what) {
-        // Names in it come from whoever connects.
+        // The message may contain names that the remote side controls.
         String printable = what.replaceAll("\\p{Cntrl}", "?");
         LOG.warn("peers {}: {}", section.name(), printable);
         log(WARNING_LEVEL, printable);
@@ -324,21 +316,21 @@ final class PeerGroup implements PeerConnection.Host {
         log.write(section.log(), level, "Peers %s: %s.".formatted(section.name(), what));
     }
 
-    // PeerConnection.Host
+    // Connection callbacks
 
     @Override
     public @Nullable Status greeted(PeerConnection connection, Greeting greeting) {
         if (!greeting.to().equals(section.localPeer())) {
             warn(
-                    "%s calls for '%s', but this machine is '%s'"
+                    "%s tried to connect to '%s', but the local peer is '%s'"
                             .formatted(greeting.from(), greeting.to(), section.localPeer()));
             return Status.WRONG_HOST;
         }
         boolean timed = greeting.minorVersion() >= Greeting.MINOR_VERSION;
         if (greeting.from().equals(section.localPeer())) {
-            // A former process of this machine hands its tables over, and then ends.
+            // The previous process on this machine hands over its tables and exits.
             former = connection;
-            // It begins by itself.
+            // It starts the transfer without a request.
             boolean _ = resync.asks(greeting.from());
             connection.begin(
                     new PeerSession(
@@ -347,16 +339,16 @@ final class PeerGroup implements PeerConnection.Host {
         }
         Remote remote = remotes.get(greeting.from());
         if (remote == null) {
-            warn("'%s' is no peer of it".formatted(greeting.from()));
+            warn("'%s' is not a configured peer".formatted(greeting.from()));
             return Status.UNKNOWN_PEER;
         }
         PeerConnection own = remote.connection;
         boolean first = section.localPeer().compareTo(greeting.from()) < 0;
         if (own != null && own.awaitsAnswer() && first) {
-            // Both call at the same time: the call of the first name is the one to be answered.
+            // Simultaneous connections: keep the one opened by the peer whose name sorts first.
             return null;
         }
-        // Whoever calls has no connection, or thinks so.
+        // The peer considers any existing connection dead.
         hangUp(remote);
         remote.connection = connection;
         begin(remote, timed);
@@ -377,7 +369,7 @@ final class PeerGroup implements PeerConnection.Host {
             remote.minorVersion = 0;
         }
         if (status != remote.lastStatus) {
-            warn(remote.peer.name() + " answers " + status);
+            warn(remote.peer.name() + " responded with status " + status);
         }
         remote.lastStatus = status;
     }
@@ -407,7 +399,7 @@ final class PeerGroup implements PeerConnection.Host {
             if (message == PeerMessage.Control.HEARTBEAT) {
                 remote.counts = remote.counts.heartbeatHeard();
             } else if (message instanceof PeerMessage.Control) {
-                // The end of a lesson frees what was held for the other peers.
+                // The end of a resync releases the updates held back from the other peers.
                 changed();
             }
         }
@@ -416,8 +408,8 @@ final class PeerGroup implements PeerConnection.Host {
     @Override
     public void faulty(PeerConnection connection, PeerFault fault) {
         Remote remote = of(connection);
-        String name = remote == null ? "somebody" : remote.peer.name();
-        warn(name + " said " + fault.getMessage());
+        String name = remote == null ? "an unidentified peer" : remote.peer.name();
+        warn(name + " caused a protocol error: " + fault.getMessage());
         if (remote != null) {
             remote.counts = remote.counts.fault();
         }

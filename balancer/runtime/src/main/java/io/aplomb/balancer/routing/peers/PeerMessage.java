@@ -4,49 +4,42 @@ import io.netty.buffer.ByteBuf;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** What peers say to each other after the greeting (peers-v2.0.txt, "Messages"). */
+/** A message that peers exchange after the handshake (peers-v2.0.txt, "Messages"). */
 sealed interface PeerMessage {
 
-    /** Messages without content of the class "control", in the order of their numbers. */
+    /** Messages of the control class, which have no payload. The ordinals are the wire numbers. */
     enum Control implements PeerMessage {
-        /** "Tell me all entries that you know." */
+        /** Requests all entries. */
         RESYNC_REQUEST,
-        /** "That was all, and I know all." */
+        /** Ends a resync from a sender that is up to date. */
         RESYNC_FINISHED,
-        /** "That was all, but others may know more." */
+        /** Ends a resync from a sender that may lack entries. */
         RESYNC_PARTIAL,
-        /** "I heard that this was all." */
+        /** Acknowledges the end of a resync. */
         RESYNC_CONFIRM,
-        /** "I am still there." */
+        /** Keeps an idle connection alive. */
         HEARTBEAT
     }
 
-    /** Messages of the class "error", in the order of their numbers; the connection ends. */
+    /** Messages of the error class, which end the connection. The ordinals are the wire numbers. */
     enum Complaint implements PeerMessage {
         PROTOCOL,
         SIZE_LIMIT
     }
 
-    /** Updates from now on are about this table. */
+    /** Defines the table to which subsequent updates apply. */
     record Definition(TableShape table) implements PeerMessage {}
 
-    /** Updates from now on are about a table defined before. */
+    /** Selects a previously defined table for subsequent updates. */
     record Switch(int table) implements PeerMessage {}
 
-    /** All updates of a table up to a number have arrived. */
+    /** Acknowledges all updates of a table up to a number. */
     record Acknowledgement(int table, int update) implements PeerMessage {}
 
-    /**
-     * An entry that changed.
-     *
-     * @param number empty: one more than that of the update before
-     * @param expiresInMs empty: as long as the table keeps entries
-     * @param entry key and data, whose form only the table tells; valid until the next message is
-     *     read
-     */
+    /** A changed entry. @param number the update number; if empty, the previous number plus one @param expiresInMs the remaining lifetime; if empty, the table's expiry time @param entry the encoded key and data; valid until the next message is read */
     record Update(OptionalInt number, OptionalLong expiresInMs, ByteBuf entry)
             implements PeerMessage {}
 
-    /** A kind that a later version may have; nothing to do. */
+    /** A message type of a later protocol version, which is ignored. */
     record Unknown() implements PeerMessage {}
 }

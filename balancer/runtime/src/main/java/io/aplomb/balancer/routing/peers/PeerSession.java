@@ -10,17 +10,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is said on one connection after the greeting.
+ * Protocol state of one connection after the handshake.
  *
  * <pre>
- *   NEWS: changes are told as they happen
- *     -- the peer asks for all --> LESSON: all entries, then "that was all"
- *     -- this machine asks for all --> PUPIL: nothing is told while the peer teaches
- *   LESSON -- all told --> TAUGHT -- the peer confirms --> NEWS
- *   PUPIL  -- "that was all" --> NEWS
+ *   UPDATING: changes are sent as they happen
+ *     -- the peer requests a resync --> SENDING: all entries, then the end marker
+ *     -- this side requests a resync --> RECEIVING: no updates are sent meanwhile
+ *   SENDING   -- all entries sent --> AWAITING_CONFIRM -- the peer confirms --> UPDATING
+ *   RECEIVING -- end marker received --> UPDATING
  * </pre>
  *
- * Each side may be pupil and teacher at once, when both have just begun. One thread.
+ * If both sides have just started, each may send and receive a resync at the same time. Not thread-safe.
  */
 final class PeerSession {
 
@@ -30,7 +30,7 @@ final class PeerSession {
         TAUGHT
     }
 
-    /** A table of the peer and ours that goes with it. */
+    /** A table of the peer and the matching local table. */
     private record Heard(TableLink link, TableShape theirs) {}
 
     private final String peer;
@@ -46,10 +46,7 @@ final class PeerSession {
     private boolean pupil;
     private int confirmations;
 
-    /**
-     * @param tables as this peer knows them
-     * @param knowsTimedUpdates since version 2.1
-     */
+    /** Creates the session. @param tables the replication state of the local tables for this peer @param knowsTimedUpdates whether the peer uses version 2.1 or later */
     PeerSession(
             String peer,
             List<TableLink> tables,
@@ -64,7 +61,7 @@ final class PeerSession {
         tables.forEach(TableLink::connected);
     }
 
-    /** Gives all entries, each with the time it has left, to the process that follows this one. */
+    /** Starts sending all entries, with their remaining lifetimes, to the successor process. */
     void handOver() {
         teach();
         tables.forEach(TableLink::skipNews);
@@ -75,16 +72,12 @@ final class PeerSession {
         teaching = Teaching.LESSON;
     }
 
-    /**
-     * Takes what the peer says.
-     *
-     * @throws PeerFault when it is against the protocol; the connection is to end
-     */
+    /** Processes a message from the peer. @throws PeerFault if it violates the protocol; the caller must then close the connection */
     void hear(PeerMessage message, long nowMs) throws PeerFault {
         switch (message) {
             case Control control -> control(control, nowMs);
             case Complaint complaint ->
-                    throw PeerFault.malformed("the peer complains of " + complaint);
+                    throw PeerFault.malformed("the peer reported error " + complaint);
             case PeerMessage.Definition(TableShape theirs) -> define(theirs);
             case PeerMessage.Switch(int table) -> heardOf = theirTables.get(table);
             case PeerMessage.Update update -> {
@@ -121,7 +114,7 @@ final class PeerSession {
             if (link.shape().name().equals(theirs.name()) && link.shape().hasKeysOf(theirs)) {
                 heardOf = new Heard(link, theirs);
                 link.defined(theirs);
-                // One number for each table, or a peer could fill the map.
+                // Keep one id per table; otherwise a peer could grow the map without bound.
                 theirTables.values().removeIf(former -> former.link() == link);
                 theirTables.put(theirs.id(), heardOf);
             }
@@ -129,7 +122,7 @@ final class PeerSession {
     }
 
     private void acknowledged(int table, int update) {
-        // What is acknowledged during a lesson are numbers of the lesson.
+        // Acknowledgements during a resync refer to the resync's update numbers.
         if (teaching != Teaching.NONE) {
             return;
         }
@@ -140,11 +133,7 @@ final class PeerSession {
         }
     }
 
-    /**
-     * Writes what is to be said now.
-     *
-     * @return true if there is more, for which the peer should have room first
-     */
+    /** Writes the pending messages. @return true if more remain, to be written once the channel is writable */
     boolean say(ByteBuf out) {
         if (resync.asks(peer)) {
             pupil = true;

@@ -5,15 +5,7 @@ import io.aplomb.balancer.routing.stick.StickTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How things stand with one peer, for {@code show peers}.
- *
- * @param connected the greeting went well and the connection is there
- * @param lastStatus what became of the last greeting, null before the first
- * @param greetedMs when that was, on the monotonic clock
- * @param callsInMs until the next attempt, 0 if none is planned
- * @param beatsInMs until the next heartbeat, if connected
- */
+/** Snapshot of the state of one peer, for {@code show peers}. @param connected whether the handshake succeeded and the connection is open @param lastStatus result of the last handshake, or null before the first @param greetedMs monotonic time of the last successful handshake @param callsInMs time until the next connection attempt, or 0 if none is scheduled @param beatsInMs time until the next heartbeat, if connected */
 record PeerStatus(
         String name,
         boolean connected,
@@ -29,7 +21,7 @@ record PeerStatus(
         tables = List.copyOf(tables);
     }
 
-    /** What happened since the section began. */
+    /** Event counters since the section started. */
     record Counts(int heartbeatsSaid, int heartbeatsHeard, int silences, int calls, int faults) {
         static final Counts NONE = new Counts(0, 0, 0, 0, 0);
 
@@ -54,7 +46,7 @@ record PeerStatus(
         }
     }
 
-    /** How far a table is told and heard, in numbers of changes. */
+    /** Replication progress of one table, as update numbers. */
     record Table(
             StickTable table,
             int id,

@@ -22,20 +22,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@code peers} sections at work: stick tables are kept together with other machines, be they
- * Aplombs or HAProxys.
- *
- * <p>Outlives reloads: what a new configuration leaves as it is keeps its connections.
- */
+/** Runtime of all {@code peers} sections, which replicate stick tables with other Aplomb or HAProxy instances. <p>Survives reloads; unchanged sections keep their connections. Thread-safe. */
 public final class Peers implements AutoCloseable {
 
     private static final int BUFFER_OCTETS = 16_384;
 
-    /** A process that ends waits no longer for the one that follows. */
+    /** Maximum time that a stopping process waits for the handover to its successor. */
     private static final long HANDOVER_MS = 5_000;
 
-    /** Takes lines to the {@code log} targets of a section; the level is a syslog severity. */
+    /** Writes lines to a section's {@code log} targets. The level is a syslog severity. */
     @FunctionalInterface
     public interface Log {
         void write(List<LogTarget> targets, int level, String line);
@@ -47,18 +42,13 @@ public final class Peers implements AutoCloseable {
     private final List<CompletableFuture<Boolean>> handovers = new ArrayList<>();
     private volatile Map<String, PeerGroup> groups = Map.of();
 
-    /** Nothing runs before {@link #use}. */
+    /** Creates an idle instance; replication starts with {@link #use}. */
     public Peers(Transport transport, Log log) {
         this.log = log;
         this.transport = transport;
     }
 
-    /**
-     * Connects the machines of a configuration, and leaves those of the former one.
-     *
-     * @param tables all stick tables of the configuration
-     * @param tls its certificates
-     */
+    /** Starts the sections of a configuration and stops those that were changed or removed. @param tables all stick tables of the configuration @param tls its certificates */
     public synchronized void use(
             ProxyConfig config, Collection<StickTable> tables, TlsContexts tls) {
         Map<String, PeerGroup> next = new LinkedHashMap<>();
@@ -96,7 +86,7 @@ public final class Peers implements AutoCloseable {
         return new PeerGroup(section, tables, loop, connections, log);
     }
 
-    /** One thread, and only where there are peers. */
+    /** Returns the single peers event loop, starting it on first use. */
     private Loop loop() {
         if (loops == null) {
             loops = Loops.start(transport, 1);
@@ -104,7 +94,7 @@ public final class Peers implements AutoCloseable {
         return loops.all().getFirst();
     }
 
-    /** Takes the connections of the others to a section of that name. */
+    /** Returns the handler for incoming connections to the named section. */
     public Admission door(String section) {
         return new Door(section);
     }
@@ -132,7 +122,7 @@ public final class Peers implements AutoCloseable {
         }
     }
 
-    /** Peers that are connected now. */
+    /** Returns the number of connected peers. */
     public int connected() {
         return (int)
                 groups.values().stream()
@@ -141,15 +131,12 @@ public final class Peers implements AutoCloseable {
                         .count();
     }
 
-    /** {@code show peers [SECTION]} of the runtime socket. */
+    /** Runs {@code show peers [SECTION]}. */
     public String show(List<String> words) {
         return PeersText.of(groups.values(), words);
     }
 
-    /**
-     * Gives the tables to the process that follows this one on the same machine, if there is one.
-     * Returns at once; {@link #close} waits for it. To be called when nothing listens any more.
-     */
+    /** Starts transferring the tables to the successor process on this machine, if any. Does not block; {@link #close} waits for completion. Must be called after the listeners are closed. */
     public synchronized void handOver() {
         for (PeerGroup group : groups.values()) {
             CompletableFuture<Boolean> done = new CompletableFuture<>();
@@ -159,7 +146,7 @@ public final class Peers implements AutoCloseable {
         groups = Map.of();
     }
 
-    /** Hangs up. */
+    /** Waits for pending handovers and closes all connections. */
     @Override
     public synchronized void close() {
         groups = Map.of();

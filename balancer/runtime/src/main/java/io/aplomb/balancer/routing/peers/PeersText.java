@@ -10,16 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code show peers} (management manual 9.3), in HAProxy's form. Identities of objects stand for
- * its addresses in memory. What describes its tasks and has no counterpart here is left out, as is
- * the dictionary.
- */
+/** Formatter for {@code show peers} in HAProxy's format (management guide 9.3). Identity hashes replace memory addresses. The dictionary and the task fields that have no counterpart here are omitted. */
 final class PeersText {
 
     private static final String NEVER = "<NEVER>";
 
-    /** The flags of a section that needs no lesson from a former process, nor from a peer. */
+    /** Flags of a section that needs no resync from a previous process or from a peer. */
     private static final int RESYNC_FINISHED = 0x3;
 
     private static final DateTimeFormatter DATE =
@@ -27,7 +23,7 @@ final class PeersText {
 
     private PeersText() {}
 
-    /** About one section, or all where none is named. */
+    /** Formats the named section, or all sections if none is named. */
     static String of(Collection<PeerGroup> groups, List<String> words) {
         boolean option = !words.isEmpty() && List.of("dict", "-").contains(words.getFirst());
         List<String> names = words.subList(option ? 1 : 0, words.size());
@@ -81,7 +77,7 @@ final class PeersText {
                                 local || status.connected() ? NEVER : duration(status.callsInMs()),
                                 status.connected() ? duration(status.beatsInMs()) : NEVER));
         PeerStatus.Counts counts = status.counts();
-        // Lessons are confirmed as soon as they end.
+        // A resync is confirmed as soon as it ends.
         out.append(
                 " confirm=0 tx_hbt=%d rx_hbt=%d no_hbt=%d new_conn=%d proto_err=%d\n"
                         .formatted(
@@ -105,7 +101,7 @@ final class PeersText {
         out.append(
                 "              last_acked=%d last_pushed=%d last_get=%d"
                         .formatted(link.heardSaid(), link.told(), link.heard()));
-        // A lesson always begins with the first entry.
+        // A resync always starts with the first entry.
         out.append(" teaching_origin=0 update=%d\n".formatted(link.acknowledged()));
         long latest = link.table().latestChange();
         out.append(

@@ -6,7 +6,7 @@ import io.aplomb.balancer.routing.peers.PeerStatus.Counts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a section knows of one peer. On the loop of the peers only. */
+/** State that a section keeps for one remote peer. Confined to the peers event loop. */
 final class Remote {
 
     final Peer peer;
@@ -17,7 +17,7 @@ final class Remote {
     long greetedMs;
     Counts counts = Counts.NONE;
 
-    /** Lowered for a peer that does not know the latest version. */
+    /** Lowered if the peer does not support the latest version. */
     int minorVersion = Greeting.MINOR_VERSION;
 
     Remote(Peer peer, List<TableLink> tables, long nowMs) {

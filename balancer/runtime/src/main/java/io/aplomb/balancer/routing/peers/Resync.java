@@ -4,15 +4,10 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a section that begins gets what the others know (peers-v2.0.txt, "Initial full resync").
- *
- * <p>One peer at a time is asked for everything. Once one that knew all has told it, or nobody was
- * there to ask for a while, this machine knows all.
- */
+/** State of a section's initial resync from its peers (peers-v2.0.txt, "Initial full resync"). <p>One peer at a time is asked for all entries. The resync is complete when an up-to-date peer has sent them, or when no peer has been available within the timeout. */
 final class Resync {
 
-    /** How long somebody to ask is waited for. */
+    /** How long to wait for a peer to resync from. */
     static final long PATIENCE_MS = 5_000;
 
     private final Set<String> knowNoMore = new HashSet<>();
@@ -25,28 +20,24 @@ final class Resync {
         waitsUntilMs = nowMs + PATIENCE_MS;
     }
 
-    /** Of a machine that knows all and asks nobody. */
+    /** Returns an instance that is already complete and requests nothing. */
     static Resync completed() {
         Resync resync = new Resync(0);
         resync.complete = true;
         return resync;
     }
 
-    /** Whether this machine knows all. */
+    /** Returns whether the local tables are up to date. */
     boolean isComplete() {
         return complete;
     }
 
-    /**
-     * Whether changes wait for the end of a lesson, so that a count which began at zero here does
-     * not replace the true one elsewhere. A slow teacher holds them for {@link #PATIENCE_MS} at
-     * most.
-     */
+    /** Returns whether local updates are held back until the resync ends, so that a counter restarted at zero does not overwrite the true value elsewhere. A slow source holds them for at most {@link #PATIENCE_MS}. */
     boolean holdsNews() {
         return teacher != null && !overdue;
     }
 
-    /** True if this peer, which is connected, is to be asked now. */
+    /** Selects the connected peer as the resync source if one is needed, and returns whether it did. */
     boolean asks(String peer) {
         if (complete || teacher != null || knowNoMore.contains(peer)) {
             return false;
@@ -55,7 +46,7 @@ final class Resync {
         return true;
     }
 
-    /** The peer has told all it knows. */
+    /** Records that the peer has sent all its entries. */
     void taught(String peer, boolean all, long nowMs) {
         complete |= all;
         if (!all && peer.equals(teacher)) {
@@ -67,7 +58,7 @@ final class Resync {
         }
     }
 
-    /** The connection to a peer is gone; another one may be asked. */
+    /** Records that a peer disconnected, so that another may become the source. */
     void lost(String peer, long nowMs) {
         boolean _ = knowNoMore.remove(peer);
         if (peer.equals(teacher)) {
@@ -76,13 +67,13 @@ final class Resync {
         }
     }
 
-    /** Lets time pass. */
+    /** Applies the timeout. */
     void tick(long nowMs) {
         overdue = nowMs >= waitsUntilMs;
         complete |= teacher == null && overdue;
     }
 
-    /** When somebody to ask is no longer waited for. */
+    /** Returns the time at which the wait for a source ends. */
     long waitsUntilMs() {
         return waitsUntilMs;
     }

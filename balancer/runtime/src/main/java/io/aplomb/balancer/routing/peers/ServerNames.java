@@ -6,15 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Names of servers on one connection: each is said once and is a number from then on.
- *
- * <p>Each side remembers the last names the other one said. The protocol document has none of this;
- * HAProxy's {@code src/peers.c} calls it the dictionary cache.
- */
+/** Per-connection dictionary of server names. Each name is sent once and then referred to by number. <p>Each side caches the most recent names from the other. The protocol document does not cover this; HAProxy's {@code src/peers.c} calls it the dictionary cache. */
 final class ServerNames {
 
-    /** Both sides count on this size. */
+    /** Both sides rely on this size. */
     private static final int REMEMBERED = 128;
 
     private final Map<String, Integer> saidNumbers = new HashMap<>();
@@ -49,19 +44,19 @@ final class ServerNames {
         return number;
     }
 
-    /** The name, or null if there is none. */
+    /** Decodes a name. Returns null if there is none. */
     @Nullable String read(ByteBuf in) throws PeerFault {
         int length = Varint.readInt(in, MessageReader.MAX_CONTENT);
         if (length == 0) {
             return null;
         }
         if (in.readableBytes() < length) {
-            throw PeerFault.malformed("a message that ends within a name");
+            throw PeerFault.malformed("message truncated inside a server name");
         }
         ByteBuf content = in.readSlice(length);
         int number = Varint.readInt(content, REMEMBERED);
         if (number == 0) {
-            throw PeerFault.malformed("a name with the number 0");
+            throw PeerFault.malformed("server name with dictionary id 0");
         }
         if (content.isReadable()) {
             heard[number - 1] = MessageReader.text(content);

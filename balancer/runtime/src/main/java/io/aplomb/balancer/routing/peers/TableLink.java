@@ -9,7 +9,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One of our tables as one peer knows it: how far it was told, how far we heard. */
+/** Replication state of one local table with one peer: the updates sent, acknowledged and received. */
 final class TableLink {
 
     private static final long WIRE_BITS = 0xFFFF_FFFFL;
@@ -17,14 +17,12 @@ final class TableLink {
     private final StickTable table;
     private final TableShape shape;
 
-    /** The last change the peer has for certain; outlives the connection. */
+    /** The last change that the peer has acknowledged; kept across connections. */
     private long acknowledged;
 
     private long told;
 
-    /**
-     * The number of the last update on this connection, from which the peer counts on; 0 for none.
-     */
+    /** Number of the last update written on this connection, or 0. Incremental updates are relative to it. */
     private long written;
 
     private long lessonAt;
@@ -46,7 +44,7 @@ final class TableLink {
         return table;
     }
 
-    /** A connection begins: what the former one did not get acknowledged is told again. */
+    /** Resets the state for a new connection, so that unacknowledged changes are sent again. */
     void connected() {
         told = acknowledged;
         written = 0;
@@ -54,29 +52,24 @@ final class TableLink {
         heardSaid = 0;
     }
 
-    /** The peer has not what it once had. */
+    /** Starts a full resync to the peer. */
     void beginLesson() {
         lessonAt = Long.MIN_VALUE;
         lessonEnd = table.latestChange();
     }
 
-    /** No change so far is news to the peer. */
+    /** Treats all changes so far as already sent. */
     void skipNews() {
         told = table.latestChange();
     }
 
-    /** The peer has learnt all there was at the begin of the lesson. */
+    /** Records that the peer has all changes up to the start of the resync. */
     void endLesson() {
         told = lessonEnd;
         acknowledged = lessonEnd;
     }
 
-    /**
-     * Writes the next entries of a lesson, with the time they have left. Own changes that the peer
-     * was not told yet go as changes, for they count even where it has the entry.
-     *
-     * @return how many
-     */
+    /** Writes the next entries of a resync with their remaining lifetimes. Local changes not yet sent go out as ordinary updates, because they must apply even if the peer has the entry. @return the number of entries written */
     int teach(ByteBuf out, int limit, boolean timed, ServerNames names) {
         List<EntryState> entries = table.changes(lessonAt, lessonEnd, limit);
         for (EntryState entry : entries) {
@@ -86,11 +79,7 @@ final class TableLink {
         return entries.size();
     }
 
-    /**
-     * Writes the next changes.
-     *
-     * @return how many
-     */
+    /** Writes the next changes. @return the number of entries written */
     int tell(ByteBuf out, int limit, ServerNames names) {
         List<EntryState> entries = table.changes(told, Long.MAX_VALUE, limit);
         for (EntryState entry : entries) {
@@ -125,27 +114,27 @@ final class TableLink {
         return timed ? MessageWriter.TIMED_UPDATE : MessageWriter.UPDATE;
     }
 
-    /** The peer has all changes up to one, of which the lower 32 bits are known. */
+    /** Records an acknowledgement, which carries only the lower 32 bits of the change number. */
     void acknowledged(int number) {
         long full = (told & ~WIRE_BITS) | (number & WIRE_BITS);
         acknowledged = full > told ? Math.max(0, full - WIRE_BITS - 1) : full;
     }
 
-    /** The peer has said what its table is like. */
+    /** Records the peer's table definition. */
     void defined(TableShape theirs) {
         remoteShape = theirs;
     }
 
-    /** The peer told of an entry. */
+    /** Applies an update from the peer. */
     void learn(String peer, PeerMessage.Update update, TableShape theirs, ServerNames names)
             throws PeerFault {
         heard = update.number().orElse(heard + 1);
-        // Only lessons say how much time an entry has left.
+        // Only resync updates carry a remaining lifetime.
         Origin origin = new Origin(peer, update.expiresInMs().isPresent());
         table.learn(EntryCodec.read(update, shape, theirs, names), origin);
     }
 
-    /** How it stands, for people. */
+    /** Returns the progress for {@code show peers}. */
     PeerStatus.Table status() {
         return new PeerStatus.Table(
                 table,
@@ -157,7 +146,7 @@ final class TableLink {
                 Integer.toUnsignedLong(heardSaid));
     }
 
-    /** What to acknowledge, or null if nothing came since. */
+    /** Returns the next acknowledgement, or null if nothing has arrived since the last one. */
     @Nullable Acknowledgement acknowledgement(int theirId) {
         if (heard == heardSaid) {
             return null;

@@ -6,16 +6,7 @@ import io.aplomb.balancer.routing.stick.Columns.Column;
 import io.aplomb.balancer.routing.stick.StickTable;
 import java.util.List;
 
-/**
- * What a machine says of one of its tables before it tells of entries.
- *
- * @param id the table's number on this connection, chosen by the machine that says it
- * @param name the same on all machines
- * @param keyType the number of the type of keys in the protocol
- * @param keyLength octets of a key; for strings with the zero octet that ends them
- * @param columns what its entries hold, in the order of {@link
- *     io.aplomb.balancer.routing.stick.Columns#ORDER}
- */
+/** Definition of a stick table, which a peer sends before any of its entries. @param id the table's number on this connection, chosen by the sender @param name the name shared by all peers @param keyType the protocol's key type number @param keyLength key size in bytes, including the terminating NUL for strings @param columns the stored data, in the order of {@link io.aplomb.balancer.routing.stick.Columns#ORDER} */
 record TableShape(
         int id, String name, int keyType, int keyLength, List<Column> columns, long expireMs) {
 
@@ -29,7 +20,7 @@ record TableShape(
         columns = List.copyOf(columns);
     }
 
-    /** What is said of one of our tables. */
+    /** Returns the definition of a local table. */
     static TableShape of(int id, StickTable table) {
         StickTableSpec spec = table.spec();
         return new TableShape(
@@ -41,7 +32,7 @@ record TableShape(
                 spec.expireMs());
     }
 
-    /** Tables of a {@code peers} section go by their names after the section's: {@code /TABLE}. */
+    /** Returns the wire name. A table declared in a {@code peers} section omits the section name: {@code /TABLE}. */
     private static String sharedName(StickTableSpec spec) {
         String section = spec.peers() + "/";
         return spec.name().startsWith(section)
@@ -65,7 +56,7 @@ record TableShape(
                 : spec.keyLength();
     }
 
-    /** A bit for each type of data that it stores. */
+    /** Returns the bit mask of the stored data types. */
     long dataTypes() {
         return columns.stream()
                 .mapToLong(column -> 1L << Columns.ORDER.indexOf(column.type()))
@@ -84,7 +75,7 @@ record TableShape(
         return keyType == IPV4 || keyType == IPV6;
     }
 
-    /** Whether keys of the one can be keys of the other. */
+    /** Returns whether both tables have the same key type and length. */
     boolean hasKeysOf(TableShape other) {
         return keyType == other.keyType && keyLength == other.keyLength;
     }

@@ -2,10 +2,7 @@ package io.aplomb.balancer.routing.peers;
 
 import io.netty.buffer.ByteBuf;
 
-/**
- * Whole numbers in one to ten octets (peers-v2.0.txt, "Encoded Integer"): up to 239 the octet
- * itself, else four bits in the first octet and seven in each further one.
- */
+/** Codec for variable-length integers of one to ten bytes (peers-v2.0.txt, "Encoded Integer"). Values up to 239 take one byte; larger ones store four bits in the first byte and seven in each following byte. */
 final class Varint {
 
     private static final int FIRST_LONG = 0xF0;
@@ -16,7 +13,7 @@ final class Varint {
 
     private Varint() {}
 
-    /** Writes 64 bits without a sign. */
+    /** Writes an unsigned 64-bit value. */
     static void write(ByteBuf out, long value) {
         if (Long.compareUnsigned(value, FIRST_LONG) < 0) {
             out.writeByte((int) value);
@@ -31,11 +28,7 @@ final class Varint {
         out.writeByte((int) rest);
     }
 
-    /**
-     * Reads one number.
-     *
-     * @throws PeerFault when the buffer ends within it, or it has more than 64 bits
-     */
+    /** Reads one value. @throws PeerFault if it is truncated or exceeds 64 bits */
     static long read(ByteBuf in) throws PeerFault {
         long value = octet(in);
         if (value < FIRST_LONG) {
@@ -45,7 +38,7 @@ final class Varint {
         long next;
         do {
             if (shift >= Long.SIZE) {
-                throw PeerFault.malformed("a number of more than 64 bits");
+                throw PeerFault.malformed("number exceeds 64 bits");
             }
             next = octet(in);
             value += next << shift;
@@ -54,18 +47,18 @@ final class Varint {
         return value;
     }
 
-    /** Reads a number that has to be small. */
+    /** Reads a value from 0 to {@code max}. */
     static int readInt(ByteBuf in, int max) throws PeerFault {
         long value = read(in);
         if (value < 0 || value > max) {
-            throw PeerFault.malformed("a number above " + max);
+            throw PeerFault.malformed("number exceeds " + max);
         }
         return (int) value;
     }
 
     private static int octet(ByteBuf in) throws PeerFault {
         if (!in.isReadable()) {
-            throw PeerFault.malformed("a message that ends within a number");
+            throw PeerFault.malformed("message truncated inside a number");
         }
         return in.readUnsignedByte();
     }

@@ -8,23 +8,17 @@ import io.aplomb.http.HttpMethod;
 import io.aplomb.http.ListValue;
 import java.util.Locale;
 
-/**
- * Whether a cache on the way may keep a response, as HAProxy judges it for {@code cookie ...
- * nocache} and {@code option checkcache}.
- *
- * @param cacheable the response as such
- * @param withCookies its cookies too
- */
+/** Cacheability of a response in intermediate caches, as HAProxy determines it for {@code cookie ... nocache} and {@code option checkcache}. @param cacheable whether the response may be cached @param withCookies whether its cookies may be cached too */
 public record Cacheability(boolean cacheable, boolean withCookies) {
 
     private static final Cacheability NO = new Cacheability(false, false);
 
-    /** Whether cookies in the response would be kept with it. */
+    /** Returns whether the response's cookies would be cached with it. */
     public boolean ofCookies() {
         return cacheable && withCookies;
     }
 
-    /** Judges by method, status, Pragma, Cache-Control, and what says how fresh it is. */
+    /** Determines cacheability from the method, status, Pragma, Cache-Control and freshness information. */
     public static Cacheability of(HttpHead response, Stream stream) {
         HttpHead request = stream.requestHead();
         boolean byDefault =
@@ -58,7 +52,8 @@ public record Cacheability(boolean cacheable, boolean withCookies) {
         boolean validated =
                 response.contains(ConfiguredNames.field("etag"))
                         || response.contains(ConfiguredNames.field("last-modified"));
-        // RFC 9111 section 3: without freshness or validator there is no point in keeping it.
+        // RFC 9111 section 3: a response without freshness information or a validator is not worth
+        // caching.
         return fresh || validated ? new Cacheability(true, withCookies) : NO;
     }
 

@@ -8,12 +8,12 @@ import io.aplomb.http.HttpHead;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** {@code capture cookie}: keeps the first cookie of that name, with its name, for the log. */
+/** Implementation of {@code capture cookie}, which records the first matching cookie, including its name, for the log. */
 public final class CookieCapture {
 
     private CookieCapture() {}
 
-    /** Of the Cookie fields. */
+    /** Captures from the Cookie fields. */
     public static void ofRequest(HttpHead request, Stream stream) {
         Captures.Cookie wanted = stream.frontendRuntime().part().captures().cookie();
         String found =
@@ -25,7 +25,7 @@ public final class CookieCapture {
         }
     }
 
-    /** Of the Set-Cookie fields, without attributes. */
+    /** Captures from the Set-Cookie fields, without attributes. */
     public static void ofResponse(HttpHead response, Stream stream) {
         Captures.Cookie wanted = stream.frontendRuntime().part().captures().cookie();
         String found =
@@ -37,7 +37,7 @@ public final class CookieCapture {
         }
     }
 
-    /** {@code tune.http.cookielen}. */
+    /** Truncates the cookie to {@code tune.http.cookielen}. */
     private static String cut(String cookie, Stream stream) {
         int most = stream.proxies().config().global().tuning().cookieLength();
         return cookie.substring(0, Math.min(cookie.length(), most));

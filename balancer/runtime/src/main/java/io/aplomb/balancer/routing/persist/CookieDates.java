@@ -1,9 +1,6 @@
 package io.aplomb.balancer.routing.persist;
 
-/**
- * The dates a persistence cookie carries with {@code maxidle} or {@code maxlife}: seconds since
- * 1970 in units of four seconds, as five characters of six bits each, most significant first.
- */
+/** Codec for the dates in a persistence cookie with {@code maxidle} or {@code maxlife}. A date is the time since the epoch in units of four seconds, as five 6-bit characters, most significant first. */
 final class CookieDates {
 
     static final char DELIMITER = '|';
@@ -15,12 +12,12 @@ final class CookieDates {
 
     private CookieDates() {}
 
-    /** The five characters of a date, rounded up. */
+    /** Encodes a date, rounding up. */
     static String encode(long epochSeconds) {
         return digits((epochSeconds + 3) >> 2);
     }
 
-    /** The five characters of a date that came from a cookie. */
+    /** Encodes a date that was decoded from a cookie. */
     static String encodeExact(long epochSeconds) {
         return digits(epochSeconds >> 2);
     }
@@ -33,7 +30,7 @@ final class CookieDates {
         return new String(text);
     }
 
-    /** The seconds that five characters from an index on say, 0 when they are no date. */
+    /** Decodes the five characters at an index into epoch seconds, or returns 0 if they are invalid. */
     static long decode(String value, int from) {
         if (from + LENGTH > value.length()) {
             return 0;

@@ -5,12 +5,12 @@ import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/** {@code force-persist}, {@code ignore-persist} and {@code option persist} (manual 4.2). */
+/** Implementation of {@code force-persist}, {@code ignore-persist} and {@code option persist} (manual 4.2). */
 public final class PersistExceptions {
 
     private PersistExceptions() {}
 
-    /** Notes the first exception whose condition is met, once the backend is chosen. */
+    /** Applies the first rule whose condition matches. Called once the backend is selected. */
     public static void note(BackendRuntime backend, Stream stream) {
         for (PersistRule rule : backend.part().persistRules()) {
             if (rule.condition().holds(stream)) {
@@ -23,12 +23,12 @@ public final class PersistExceptions {
         }
     }
 
-    /** Whether the request is to reach the server it belongs to even when that is down. */
+    /** Returns whether the request must go to its persistent server even if that is down. */
     public static boolean evenIfDown(BackendRuntime backend, Stream stream) {
         return backend.part().persistToDown() || stream.persistence().isForced();
     }
 
-    /** Prefers a server the request belongs to, if it may be used; says whether it may. */
+    /** Makes the persistent server the preferred one if it is usable, and returns whether it is. */
     public static boolean prefer(ServerRuntime server, BackendRuntime backend, Stream stream) {
         boolean evenIfDown = evenIfDown(backend, stream);
         boolean usable = server.isUp() || evenIfDown;

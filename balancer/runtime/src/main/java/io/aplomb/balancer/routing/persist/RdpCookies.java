@@ -12,11 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code persist rdp-cookie}: the routing token in the first packet of a remote desktop client
- * names the address and port of its server, {@code msts=3640205228.15629.0000}, both as numbers
- * whose octets stand in reverse (MS-RDPBCGR section 3.2.5.3.1, "routing token").
- */
+/** Implementation of {@code persist rdp-cookie}. The routing token in a remote desktop client's first packet, such as {@code msts=3640205228.15629.0000}, holds the server's address and port as byte-reversed numbers (MS-RDPBCGR section 3.2.5.3.1, "routing token"). */
 public final class RdpCookies {
 
     private static final Pattern TOKEN = Pattern.compile("(\\d{1,10})\\.(\\d{1,5})\\.\\d+");
@@ -25,7 +21,7 @@ public final class RdpCookies {
 
     private RdpCookies() {}
 
-    /** Prefers the server the token names, if there is one and it may be used. */
+    /** Prefers the server that the token names, if it exists and is usable. */
     public static void examine(BackendRuntime backend, Stream stream) {
         String name = backend.part().rdpCookie();
         Payload payload = stream.requestPayload();

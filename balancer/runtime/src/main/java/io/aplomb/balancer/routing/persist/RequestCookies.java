@@ -9,10 +9,7 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.http.Cookies;
 import io.aplomb.http.HttpHead;
 
-/**
- * Finds the server in the client's persistence cookie, and hides from the server what is not its
- * business: the whole cookie with {@code insert indirect}, the server's name with {@code prefix}.
- */
+/** Selects the server named in the client's persistence cookie, and removes what the server must not see: the whole cookie with {@code insert indirect}, or the server name with {@code prefix}. */
 public final class RequestCookies {
 
     static final char PREFIX_DELIMITER = '~';
@@ -22,7 +19,7 @@ public final class RequestCookies {
 
     private RequestCookies() {}
 
-    /** Notes what the cookies say in the stream's persistence and termination state. */
+    /** Records the request's cookies in the stream's persistence and termination state. */
     public static void examine(HttpHead request, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
         if (config == null) {
@@ -38,7 +35,7 @@ public final class RequestCookies {
             if (config.mode() == Mode.INSERT && config.indirect()) {
                 int field = cookies.fieldIndex();
                 cookies.removeFromRequest(request);
-                // The removal moved the rest of the head: look again from its start.
+                // The removal shifted the rest of the head, so restart the search.
                 found = field < request.fieldCount() && cookies.findInRequest(request, name);
                 continue;
             }
@@ -84,7 +81,7 @@ public final class RequestCookies {
         return value;
     }
 
-    /** Keeps the dates of a cookie; true when one of them is too far away for it to count. */
+    /** Stores the cookie's dates in the stream. Returns true if one of them invalidates the cookie. */
     private static boolean readDates(String value, CookiePersistence config, Stream stream) {
         int first = value.indexOf(CookieDates.DELIMITER);
         int second = first < 0 ? -1 : value.indexOf(CookieDates.DELIMITER, first + 1);
@@ -106,7 +103,7 @@ public final class RequestCookies {
         return tooOld;
     }
 
-    /** A date of the future is as wrong as one too far back; the encoding rounds up by 3 s. */
+    /** Returns whether a date is too old or in the future, allowing for the encoding rounding up by 3 s. */
     private static boolean outside(long ageSeconds, long date, long limitMs) {
         return date != 0 && (ageSeconds < -3 || ageSeconds > limitMs / MS_PER_SECOND);
     }

@@ -21,7 +21,7 @@ public final class ResponseCookies {
 
     private ResponseCookies() {}
 
-    /** Deals with the cookies the server set; false when the head has no room for the change. */
+    /** Processes the cookies that the server set. Returns false if the head has no space for the change. */
     public static boolean manage(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
         if (config == null) {
@@ -34,7 +34,7 @@ public final class ResponseCookies {
             return true;
         }
         byte[] name = Cookies.name(config.name());
-        // Counted from the end, which the removal of a field does not move.
+        // Count from the end, which is unaffected by removing a field.
         int left = response.fieldCount();
         while (cookies.findInResponse(response, name, response.fieldCount() - left)) {
             left = response.fieldCount() - cookies.fieldIndex() - 1;
@@ -72,7 +72,7 @@ public final class ResponseCookies {
         return cookies.replaceValue(response, value);
     }
 
-    /** Adds the cookie where {@code insert} asks for it; false when the head has no room. */
+    /** Adds the cookie in {@code insert} mode. Returns false if the head has no space for it. */
     public static boolean insert(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
         ServerRuntime server = known(stream);
@@ -87,14 +87,14 @@ public final class ResponseCookies {
                                 : ResponseCookie.INSERTED);
         boolean done =
                 response.add(ConfiguredNames.field("set-cookie"), text(config, name, stream));
-        // An HTTP/1.0 cache would give one client's cookie to all.
+        // An HTTP/1.0 cache would otherwise serve one client's cookie to all clients.
         if (done && config.noCache() && Cacheability.of(response, stream).cacheable()) {
             return response.add(ConfiguredNames.field("cache-control"), "private");
         }
         return done;
     }
 
-    /** The server, if it is one that clients can be bound to. */
+    /** Returns the stream's server if clients can be bound to it, otherwise null. */
     private static @Nullable ServerRuntime known(Stream stream) {
         ServerRuntime server = stream.serverRuntime();
         return server == null || server.config().isNobody() ? null : server;
@@ -156,7 +156,7 @@ public final class ResponseCookies {
         }
     }
 
-    /** Whether persistence, and not balancing, has chosen the server. */
+    /** Returns whether persistence, rather than load balancing, selected the server. */
     private static boolean isDirect(Stream stream) {
         ServerRuntime server = known(stream);
         return server != null && server == stream.persistence().preferred();

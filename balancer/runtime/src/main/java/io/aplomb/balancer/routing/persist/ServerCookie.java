@@ -10,19 +10,19 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The value that names a server in the persistence cookie. */
+/** The value that identifies a server in the persistence cookie. */
 public final class ServerCookie {
 
     private ServerCookie() {}
 
-    /** The configured value, or with {@code dynamic} one made of the address; null for none. */
+    /** Returns the configured value, or with {@code dynamic} one derived from the address; null if there is none. */
     public static @Nullable String of(ServerRuntime server) {
         String configured = server.config().cookie();
         String key = server.backendRuntime().dynamicCookies().key();
         return configured != null || key == null ? configured : dynamic(server, key);
     }
 
-    /** The server a value names, usable ones first; null when none has it. */
+    /** Returns the server with the given value, preferring usable ones, or null. */
     static @Nullable ServerRuntime find(BackendRuntime backend, String value, boolean evenIfDown) {
         ServerRuntime found = null;
         for (ServerRuntime server : backend.servers()) {
@@ -36,13 +36,14 @@ public final class ServerCookie {
         return found;
     }
 
-    /** Manual 4.2 "dynamic-cookie-key": a hash of the key, the address and the port. */
+    /** Hashes the key, the address and the port (manual 4.2, "dynamic-cookie-key"). */
     private static @Nullable String dynamic(ServerRuntime server, String key) {
         IpAddress address = server.address();
         if (address == null) {
             return null;
         }
-        // From a file it comes as octets, from the runtime socket as text.
+        // The key holds raw bytes if it came from a file, and decoded text if it came from the
+        // runtime socket.
         byte[] keyBytes = Octets.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
         byte[] addressBytes = address.toBytes();
         ByteBuffer input =

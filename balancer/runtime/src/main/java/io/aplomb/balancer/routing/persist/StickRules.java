@@ -13,16 +13,12 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code stick match}, {@code stick store-request}, {@code stick store-response} and, as a pair of
- * the first two, {@code stick on} (manual 4.2). An entry whose server is down is passed over, and
- * points to the newly balanced server once that has answered.
- */
+/** Implementation of {@code stick match}, {@code stick store-request}, {@code stick store-response} and {@code stick on}, which combines the first two (manual 4.2). An entry whose server is down is ignored, and is updated once the newly selected server responds. */
 public final class StickRules {
 
     private StickRules() {}
 
-    /** Before a server is chosen: looks keys up and notes which to store later. */
+    /** Looks up the keys and records those to store later. Called before server selection. */
     public static void onRequest(BackendRuntime backend, Stream stream) {
         for (StickRule rule : backend.part().stickRules()) {
             if (rule.kind() == StickRule.Kind.STORE_RESPONSE || !applies(rule, stream)) {
@@ -41,9 +37,7 @@ public final class StickRules {
         }
     }
 
-    /**
-     * When the response came: remembers the server for the keys noted and those of the response.
-     */
+    /** Stores the server under the recorded keys and the response's keys. Called when the response arrives. */
     public static void onResponse(BackendRuntime backend, Stream stream) {
         ServerRuntime server = stream.serverRuntime();
         if (server == null) {
@@ -95,7 +89,7 @@ public final class StickRules {
         boolean _ = PersistExceptions.prefer(server, backend, stream);
     }
 
-    /** By its key, which outlives a change of the configuration, else by its number. */
+    /** Returns the entry's server by its key, which survives configuration changes, or else by its id. */
     private static @Nullable ServerRuntime remembered(
             TrackingTable table, TableEntry entry, BackendRuntime backend) {
         String name = table.serverName(entry);
@@ -104,7 +98,7 @@ public final class StickRules {
         return id == null ? named : serverOf(backend, id);
     }
 
-    /** Manual 4.2 "stick-table", {@code srvkey}. */
+    /** Returns the server's key in the table (manual 4.2, "stick-table", {@code srvkey}). */
     private static String keyOf(ServerRuntime server, TrackingTable table) {
         IpAddress address = table.spec().serversByAddress() ? server.address() : null;
         if (address == null) {

@@ -1,6 +1,4 @@
-/**
- * Keeps a client on its server: persistence cookies and stick rules (manual 4.2 "cookie", "stick").
- */
+/** Session persistence through cookies and stick rules, which keeps a client on one server (manual 4.2, "cookie" and "stick"). */
 @NullMarked
 package io.aplomb.balancer.routing.persist;
 

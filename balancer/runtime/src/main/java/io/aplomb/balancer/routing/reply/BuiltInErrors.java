@@ -6,16 +6,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The error answers of HAProxy 2.6, texts included, as recorded from it. */
+/** Built-in error responses of HAProxy 2.6, as recorded from it. */
 final class BuiltInErrors {
 
     private static final Map<Integer, BuiltInError> BY_STATUS = new HashMap<>();
 
-    /**
-     * One answer.
-     *
-     * @param raw the whole message as it is sent where no HTTP exchange has begun
-     */
+    /** One error response. @param raw the complete message, as sent when no HTTP exchange has started */
     record BuiltInError(int status, String reason, byte[] body, byte[] raw) {}
 
     static {
@@ -49,7 +45,7 @@ final class BuiltInErrors {
 
     private BuiltInErrors() {}
 
-    /** The answer of that status, or null when there is none. */
+    /** Returns the response for a status, or null if there is none. */
     static @Nullable BuiltInError of(int status) {
         return BY_STATUS.get(status);
     }

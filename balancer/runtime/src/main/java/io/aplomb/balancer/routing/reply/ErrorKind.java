@@ -7,22 +7,19 @@ import io.aplomb.balancer.routing.stream.Termination.Phase;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 
-/**
- * Failures the data path meets, and what follows of each: the status of the answer, the termination
- * state in the log (manual 8.5), and what is counted where.
- */
+/** Failures in the data path, each with its response status, its termination state in the log (manual 8.5), and the counters it affects. */
 public enum ErrorKind {
     /** The request's head is not valid HTTP. */
     BAD_REQUEST(400, Cause.PROXY, Phase.REQUEST, Side.CLIENT),
-    /** The request's head did not come in {@code timeout http-request}. */
+    /** The request head did not arrive within {@code timeout http-request}. */
     REQUEST_TIMEOUT(408, Cause.CLIENT_TIMEOUT, Phase.REQUEST, Side.CLIENT),
     /** The client closed before its request was complete. */
     REQUEST_ABORTED(400, Cause.CLIENT_ABORT, Phase.REQUEST, Side.CLIENT),
-    /** The body a rule waits for did not come in time. */
+    /** The body that a rule waits for did not arrive in time. */
     BODY_WAIT_TIMEOUT(408, Cause.CLIENT_TIMEOUT, Phase.REQUEST, Side.CLIENT),
-    /** The request's body stopped coming. */
+    /** The client stopped sending the request body. */
     BODY_TIMEOUT(408, Cause.CLIENT_TIMEOUT, Phase.DATA, Side.CLIENT),
-    /** The request's body is not valid, or a chunk lies about its size. */
+    /** The request body is malformed, for example a chunk has the wrong size. */
     BAD_REQUEST_BODY(400, Cause.PROXY, Phase.HEADERS, Side.CLIENT),
     /** The request's body is longer than {@code set-max-body} allows. */
     BODY_TOO_LARGE(413, Cause.PROXY, Phase.REQUEST, Side.CLIENT),
@@ -32,37 +29,37 @@ public enum ErrorKind {
     NO_BACKEND(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.NOBODY),
     /** The backend has no usable server. */
     NO_SERVER(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.CONNECT),
-    /** Waited in a queue for longer than {@code timeout queue}. */
+    /** The request waited in a queue longer than {@code timeout queue}. */
     QUEUE_TIMEOUT(503, Cause.SERVER_TIMEOUT, Phase.QUEUE, Side.CONNECT),
-    /** Its server has {@code maxqueue} requests waiting. */
+    /** The server already has {@code maxqueue} requests waiting. */
     QUEUE_FULL(503, Cause.SERVER_ABORT, Phase.QUEUE, Side.CONNECT),
-    /** The client left while waiting in a queue. */
+    /** The client disconnected while the request was queued. */
     QUEUE_ABORTED(-1, Cause.CLIENT_ABORT, Phase.QUEUE, Side.CLIENT_GONE),
     /** All connection attempts were refused or reset. */
     CONNECT_FAILED(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.CONNECT),
     /** All connection attempts took longer than {@code timeout connect}. */
     CONNECT_TIMEOUT(503, Cause.SERVER_TIMEOUT, Phase.CONNECT, Side.CONNECT),
-    /** The client left while the server was being connected to. */
+    /** The client disconnected while the proxy was connecting to the server. */
     CONNECT_ABORTED(-1, Cause.CLIENT_ABORT, Phase.CONNECT, Side.CLIENT_GONE),
     /** No port, memory or descriptor for the connection. */
     RESOURCE(503, Cause.RESOURCE, Phase.CONNECT, Side.CONNECT),
     /** The server closed before a complete response head. */
     EMPTY_RESPONSE(502, Cause.SERVER_ABORT, Phase.HEADERS, Side.SERVER),
-    /** What the server sent is not valid HTTP. */
+    /** The server's response is not valid HTTP. */
     BAD_RESPONSE(502, Cause.PROXY, Phase.HEADERS, Side.SERVER),
-    /** The response's head did not come in {@code timeout server}. */
+    /** The response head did not arrive within {@code timeout server}. */
     RESPONSE_TIMEOUT(504, Cause.SERVER_TIMEOUT, Phase.HEADERS, Side.SERVER),
-    /** The body of a response that a rule waits for did not come in time. */
+    /** The response body that a rule waits for did not arrive in time. */
     RESPONSE_WAIT_TIMEOUT(504, Cause.SERVER_TIMEOUT, Phase.REQUEST, Side.SERVER),
-    /** The client left while the server was thinking. */
+    /** The client disconnected while waiting for the response. */
     RESPONSE_ABORTED(400, Cause.CLIENT_ABORT, Phase.HEADERS, Side.CLIENT_GONE),
-    /** The client left during the transfer. */
+    /** The client disconnected during the transfer. */
     CLIENT_ABORTED(-1, Cause.CLIENT_ABORT, Phase.DATA, Side.CLIENT_GONE),
     /** The server closed in the middle of the response's body. */
     SERVER_ABORTED(-1, Cause.SERVER_ABORT, Phase.DATA, Side.SERVER_GONE),
     /** The response's body is not valid. */
     BAD_RESPONSE_BODY(-1, Cause.SERVER_ABORT, Phase.DATA, Side.SERVER),
-    /** The client took no data for {@code timeout client}. */
+    /** The client read no data for {@code timeout client}. */
     CLIENT_TIMEOUT(-1, Cause.CLIENT_TIMEOUT, Phase.DATA, Side.CLIENT_GONE),
     /** The server sent no data for {@code timeout server}. */
     SERVER_TIMEOUT(-1, Cause.SERVER_TIMEOUT, Phase.DATA, Side.SERVER_GONE),
@@ -72,7 +69,7 @@ public enum ErrorKind {
     SERVER_CAME_UP(-1, Cause.UP, Phase.NONE, Side.NOBODY),
     /** {@code shutdown session}. */
     KILLED(-1, Cause.KILLED, Phase.NONE, Side.NOBODY),
-    /** The path names no script that a FastCGI application could be asked for. */
+    /** The path is not a valid script name for a FastCGI application. */
     NO_SCRIPT(500, Cause.INTERNAL, Phase.HEADERS, Side.PROXY),
     /** A bug or a limit of the proxy itself. */
     INTERNAL(500, Cause.INTERNAL, Phase.REQUEST, Side.PROXY);
@@ -82,7 +79,7 @@ public enum ErrorKind {
     private final Phase phase;
     private final Side side;
 
-    /** Whose fault it is, which decides what counts it. */
+    /** Origin of the failure, which selects the counters. */
     private enum Side {
         CLIENT,
         CLIENT_GONE,
@@ -100,14 +97,12 @@ public enum ErrorKind {
         this.side = side;
     }
 
-    /** The status of the answer, -1 when it is too late for one. */
+    /** Returns the response status, or -1 if no response can be sent. */
     public int status() {
         return status;
     }
 
-    /**
-     * Notes termination state and counters; a former failure of the stream stays the one logged.
-     */
+    /** Records the termination state and counters. An earlier failure of the stream remains the one logged. */
     public void record(Stream stream) {
         stream.termination().end(cause, phase);
         switch (side) {
@@ -143,7 +138,7 @@ public enum ErrorKind {
         }
     }
 
-    /** Notes the termination state of a stream that is ended from outside, and where it was. */
+    /** Records the termination state of a stream that is ended externally, in the given phase. */
     public void recordAt(Phase where, Stream stream) {
         stream.termination().end(cause, where);
         if (where == Phase.HEADERS) {
@@ -156,9 +151,7 @@ public enum ErrorKind {
         stream.countServer(Counter.RESPONSE_ERRORS);
     }
 
-    /**
-     * {@link #record} and the answer; for kinds that have a status and where nothing was sent yet.
-     */
+    /** Calls {@link #record} and builds the error response. Use only if no response has been started. */
     public PreparedReply answer(Stream stream, boolean mayKeep) {
         record(stream);
         return status < 0 || stream.requestHead() == null
@@ -166,7 +159,7 @@ public enum ErrorKind {
                 : Replies.error(status, stream, mayKeep);
     }
 
-    /** What {@code observe layer7} calls a failure of the server. */
+    /** Returns the description of this server failure for {@code observe layer7}. */
     private String observed() {
         if (cause == Cause.PROXY) {
             return "Invalid http response (headers)";

@@ -1,20 +1,14 @@
 package io.aplomb.balancer.routing.reply;
 
-/**
- * An answer ready for the wire.
- *
- * @param bytes head and body; empty to close silently. To be read only
- * @param status for the log, -1 when nothing is sent
- * @param close whether the client's connection ends after it
- */
+/** Encoded, locally generated response. @param bytes the head and body, or empty to close silently; must not be modified @param status the status to log, or -1 if nothing is sent @param close whether the client connection closes afterwards */
 public record PreparedReply(byte[] bytes, int status, boolean close) {
 
     private static final byte[] NOTHING = {};
 
-    /** Nothing is said and the connection ends. */
+    /** Closes the connection without sending anything. */
     public static final PreparedReply SILENCE = new PreparedReply(NOTHING, -1, true);
 
-    /** The size of its head, with the empty line. */
+    /** Returns the size of the head, including the empty line. */
     public int headBytes() {
         for (int i = 2; i < bytes.length; i++) {
             if (bytes[i] == '\n' && bytes[i - 1] == '\r' && bytes[i - 2] == '\n') {
@@ -24,7 +18,7 @@ public record PreparedReply(byte[] bytes, int status, boolean close) {
         return bytes.length;
     }
 
-    /** The same with the status of its cause for the log, unless a rule has changed its own. */
+    /** Returns this reply with the status of its cause for the log, unless a rule has changed its status. */
     PreparedReply loggedAs(int ownStatus, int logged) {
         return status == ownStatus ? new PreparedReply(bytes, logged, close) : this;
     }

@@ -10,14 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/**
- * The message of an {@code errorfile}, taken apart (manual 4.2 "errorfile"): a status line, fields,
- * an empty line, the body as it is. Lines may end in LF alone.
- *
- * @param hasLength whether a Content-Length is among the fields; otherwise the body ends with the
- *     connection
- * @param close whether the file's own Connection field asks for that
- */
+/** Parsed content of an {@code errorfile} (manual 4.2 "errorfile"): a status line, fields, an empty line and the verbatim body. Lines may end in a bare LF. @param hasLength whether there is a Content-Length; otherwise the body ends when the connection closes @param close whether the file's Connection field requests a close */
 public record RawMessage(
         int minorVersion,
         int status,
@@ -36,17 +29,14 @@ public record RawMessage(
     /** One field, its name in lower case. */
     public record Field(String name, String value) {}
 
-    /** The file is not an HTTP response; the message says why. */
+    /** Thrown if the file is not an HTTP response. The message gives the reason. */
     public static final class InvalidMessageException extends Exception {
         InvalidMessageException(String message) {
             super(message);
         }
     }
 
-    /**
-     * Takes a message apart. To be called while the configuration is loaded, so that a wrong file
-     * is told of then.
-     */
+    /** Parses a message. Call it while loading the configuration, so that an invalid file is reported then. */
     public static RawMessage parse(Bytes message) throws InvalidMessageException {
         String text = new String(message.toArray(), ISO_8859_1);
         int lineEnd = text.indexOf('\n');
@@ -85,7 +75,7 @@ public record RawMessage(
                 case "transfer-encoding" ->
                         throw new InvalidMessageException("it may not have a Transfer-Encoding");
                 case "content-length" -> {
-                    // A length that lies would break the connection: the real one is sent.
+                    // A wrong length would corrupt the connection, so send the actual one.
                     hasLength = true;
                     kept.add(new Field(field.name, Integer.toString(body.length())));
                 }
@@ -115,11 +105,7 @@ public record RawMessage(
         return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
     }
 
-    /**
-     * The parts of a message of the running configuration, taken apart once for each file.
-     *
-     * @throws IllegalArgumentException when it was not checked with {@link #parse} before
-     */
+    /** Returns the parsed form of a message from the running configuration, cached per file. @throws IllegalArgumentException if the message is invalid, which {@link #parse} should have reported earlier */
     static RawMessage ofChecked(Bytes message) {
         synchronized (PARSED) {
             return PARSED.computeIfAbsent(message, RawMessage::parseChecked);

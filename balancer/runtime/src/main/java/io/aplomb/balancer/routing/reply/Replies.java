@@ -15,21 +15,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the answers the proxy gives itself. Their heads are written into {@link
- * Stream#responseHead()}, pass the http-after-response rules, and come out as bytes.
- *
- * <p>Whether the connection is kept is the caller's knowledge ({@code mayKeep}: the client wants
- * it, the proxy's mode allows it, the request's body was read); an answer may still have to close
- * it.
- */
+/** Builder of locally generated responses. It writes each head into {@link Stream#responseHead()}, runs the http-after-response rules, and encodes the result. <p>The caller passes {@code mayKeep} if the client wants keep-alive, the proxy's mode allows it, and the request body has been read. A response may still require closing the connection. */
 public final class Replies {
 
     private static final byte[] NO_BODY = {};
 
     private Replies() {}
 
-    /** The answer to a request that a verdict has ended; silence for those that close. */
+    /** Returns the response for a final verdict, which is empty for verdicts that close the connection. */
     public static PreparedReply of(Verdict verdict, Stream stream, boolean mayKeep) {
         return switch (verdict) {
             case Verdict.Deny(var reply) -> reply(reply, stream, mayKeep);
@@ -57,10 +50,10 @@ public final class Replies {
     }
 
     private static IllegalArgumentException notOurs(Verdict verdict) {
-        return new IllegalArgumentException("no answer of the proxy's own: " + verdict);
+        return new IllegalArgumentException("verdict has no local response: " + verdict);
     }
 
-    /** The error answer of a status: the backend's, the frontend's or the built-in one. */
+    /** Returns the error response for a status: the backend's, the frontend's or the built-in one. */
     public static PreparedReply error(int status, Stream stream, boolean mayKeep) {
         ErrorReply configured = configured(status, stream);
         return switch (configured) {
@@ -84,10 +77,7 @@ public final class Replies {
         };
     }
 
-    /**
-     * The error answer where no valid request has come (400, 408): no rules run on it, the
-     * connection closes.
-     */
+    /** Returns the error response for use before a valid request has arrived (400, 408). No rules run on it, and the connection closes. */
     public static PreparedReply beforeRequest(int status, Stream stream) {
         ErrorReply configured = configured(status, stream);
         if (configured instanceof ErrorReply.Raw(Bytes message)) {
@@ -97,7 +87,7 @@ public final class Replies {
         return error == null ? PreparedReply.SILENCE : new PreparedReply(error.raw(), status, true);
     }
 
-    /** The answer of one of the proxy's own services, such as the statistics page. */
+    /** Returns the response of a built-in service, such as the statistics page. */
     public static PreparedReply service(
             int status, Map<String, String> fields, byte[] body, Stream stream, boolean mayKeep) {
         HttpHead head = begin(stream, status, StatusText.of(status));
@@ -129,7 +119,7 @@ public final class Replies {
             case Reply.Body.Fixed(Bytes bytes) -> body = bytes.toArray();
             case Reply.Body.Computed(var format) -> body = Wire.render(format, stream);
         }
-        // Before the answer takes the place of the message that they may read.
+        // Render before this response replaces the message that the formats may read.
         List<String> values =
                 reply.fields().stream().map(field -> field.value().render(stream)).toList();
         HttpHead head = begin(stream, reply.status(), StatusText.of(reply.status()));
@@ -138,7 +128,7 @@ public final class Replies {
                 add(head, reply.fields().get(i).name(), values.get(i));
             }
         }
-        // The body is framed by its own length, whatever the rule says.
+        // The actual body length overrides any framing fields from the rule.
         head.remove(FieldName.CONTENT_LENGTH);
         head.remove(FieldName.TRANSFER_ENCODING);
         if (reply.status() >= 200 && reply.status() != 204 && reply.status() != 304) {
@@ -159,7 +149,7 @@ public final class Replies {
         switch (redirect.code()) {
             case 302, 303, 307 -> add(head, "cache-control", "no-cache");
             default -> {
-                // 301 and 308 are permanent: caches may keep them.
+                // 301 and 308 are permanent, so they may be cached.
             }
         }
         String cookie = redirect.cookie();
@@ -169,7 +159,7 @@ public final class Replies {
         return Wire.finish(stream, NO_BODY, mayKeep && !hasBody(stream.requestHead()));
     }
 
-    /** HAProxy closes after redirecting a request with a body, read or not. */
+    /** Returns whether the request has a body. HAProxy closes after redirecting such a request, even if the body was read. */
     private static boolean hasBody(@Nullable HttpHead request) {
         return request != null && (request.contentLength() > 0 || request.isChunked());
     }
@@ -202,7 +192,7 @@ public final class Replies {
         add(head, "content-length", Integer.toString(bodyOf(status).length));
         add(head, "cache-control", "no-cache");
         add(head, "content-type", "text/html");
-        // After these two the client and the proxy may not agree on where the next request begins.
+        // After these two errors, client and proxy may disagree on where the next request starts.
         if (status == 400 || status == 408) {
             add(head, "connection", "close");
         }
@@ -231,8 +221,8 @@ public final class Replies {
     }
 
     private static void add(HttpHead head, String name, String value) {
-        // A value that does not fit (a line break from a sample) is left out: better than splitting
-        // the response.
+        // An invalid value, such as a sample with a line break, is omitted to prevent response
+        // splitting.
         head.add(ConfiguredNames.field(name), value);
     }
 

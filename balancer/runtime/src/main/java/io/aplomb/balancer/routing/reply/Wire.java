@@ -16,7 +16,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Map;
 
-/** From a head of the proxy's own to bytes. */
+/** Encoder of locally generated responses. */
 final class Wire {
 
     private Wire() {}
@@ -27,10 +27,7 @@ final class Wire {
         return Octets.of(out.toString());
     }
 
-    /**
-     * Runs the last rules, says what becomes of the connection, and encodes; a request by HEAD gets
-     * no body.
-     */
+    /** Runs the http-after-response rules, sets the Connection field and encodes the response. The body is omitted for a HEAD request. */
     static PreparedReply finish(Stream stream, byte[] body, boolean keep) {
         HttpHead head = Check.present(stream.responseHead(), "response head");
         HttpHead request = stream.requestHead();

@@ -1,7 +1,4 @@
-/**
- * The proxy's own answers, byte for byte as HAProxy 2.6 gives them: errors, {@code return}, {@code
- * deny}, redirects, requests for credentials.
- */
+/** Locally generated responses, byte for byte as HAProxy 2.6 sends them: errors, {@code return}, {@code deny}, redirects and authentication challenges. */
 @NullMarked
 package io.aplomb.balancer.routing.reply;
 

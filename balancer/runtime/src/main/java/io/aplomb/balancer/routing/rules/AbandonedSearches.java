@@ -6,14 +6,11 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Counts and tells of regular expressions that reached their match limit. Such a search is no
- * match, so a rule may have let pass what it was to deny. Any thread.
- */
+/** Counter and logger of regular expressions that reached their match limit. Such a search counts as no match, so a rule may have allowed a request that it should have denied. Thread-safe. */
 public final class AbandonedSearches {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedSearches.class);
 
-    /** Clients cause these warnings, and must not fill a disk with them. */
+    /** Minimum interval between warnings, because clients trigger them and must not be able to fill a disk. */
     private static final long PAUSE_MS = 10_000;
 
     private final LongSupplier nowMs;
@@ -21,15 +18,13 @@ public final class AbandonedSearches {
     private final AtomicLong total = new AtomicLong();
     private final AtomicLong silentUntilMs = new AtomicLong(Long.MIN_VALUE);
 
-    /**
-     * @param nowMs a monotonic clock
-     */
+    /** Creates the counter. @param nowMs a monotonic clock */
     public AbandonedSearches(LongSupplier nowMs, Consumer<String> syslog) {
         this.nowMs = nowMs;
         this.syslog = syslog;
     }
 
-    /** A search for that expression was given up. */
+    /** Records that a search with this expression was aborted. */
     public void note(String regex) {
         long count = total.incrementAndGet();
         long now = nowMs.getAsLong();
@@ -43,7 +38,7 @@ public final class AbandonedSearches {
         }
     }
 
-    /** Since the start. */
+    /** Returns the number of aborted searches since startup. */
     public long total() {
         return total.get();
     }

@@ -9,16 +9,12 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code option forwardfor} and {@code option originalto} (manual 4.2). The header is always a new
- * field after the others. The backend's setting counts before the frontend's; when both are set one
- * header is added, with the backend's name, and {@code if-none} needs both to say so.
- */
+/** Implementation of {@code option forwardfor} and {@code option originalto} (manual 4.2). The header is always appended as a new field. If both frontend and backend set the option, one header is added with the backend's name, and {@code if-none} applies only if both specify it. */
 final class AddressHeaders {
 
     private AddressHeaders() {}
 
-    /** Adds what the proxies ask for; false when the head has no room. */
+    /** Adds the configured headers. Returns false if the head is full. */
     static boolean add(HttpHead request, Stream stream) {
         return addOne(
                         request,

@@ -32,7 +32,7 @@ final class CacheActions {
         }
     }
 
-    /** Counts in the proxy whose rule it is. */
+    /** Increments the counter of the proxy that has the rule. */
     private static void count(Counter counter, Stream stream) {
         if (stream.isOwnBackend()) {
             stream.countFrontend(counter);

@@ -15,10 +15,7 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The actions on header fields (manual 4.2 "http-request add-header" and on). Each returns false
- * when the head has no room or the text does not fit into a field: a failed rewrite.
- */
+/** Actions that edit header fields (manual 4.2 "http-request add-header" and following). They return false for a failed rewrite: the head is full, or the text is not a valid field value. */
 final class HeaderEdits {
 
     private HeaderEdits() {}
@@ -76,7 +73,7 @@ final class HeaderEdits {
         return !name.equalsIgnoreCase("host") || Authority.followHost(head);
     }
 
-    /** A value that matches anywhere, less the blanks a rule gave it, is replaced as a whole. */
+    /** Replaces the whole value if the pattern matches anywhere in its trimmed text. */
     private static String replaceWhole(String value, ReplaceHeader action, Scratch scratch) {
         Matcher matcher = Regexes.search(action.pattern(), value.trim());
         return matcher != null
@@ -84,7 +81,7 @@ final class HeaderEdits {
                 : value;
     }
 
-    /** The blanks around an element go with it when it is replaced, as in HAProxy. */
+    /** Replaces each matching list element, including its surrounding whitespace, as HAProxy does. */
     private static String replaceEach(String value, ReplaceHeader action, Scratch scratch) {
         StringJoiner out = new StringJoiner(",");
         for (String raw : ListValue.elements(value)) {

@@ -3,15 +3,12 @@ package io.aplomb.balancer.routing.rules;
 import io.aplomb.balancer.model.HttpSettings.HeaderNames;
 import io.aplomb.http.HttpHead;
 
-/**
- * {@code option http-restrict-req-hdr-names}: applications that turn names into variables take
- * {@code x_real_ip} for {@code x-real-ip}.
- */
+/** Implementation of {@code option http-restrict-req-hdr-names}. It protects applications that convert names to variables and so confuse {@code x_real_ip} with {@code x-real-ip}. */
 final class HeaderNamePolicy {
 
     private HeaderNamePolicy() {}
 
-    /** Whether the request may go on. */
+    /** Applies the policy. Returns false if the request must be rejected. */
     static boolean apply(HeaderNames policy, HttpHead request) {
         if (policy == HeaderNames.PRESERVE) {
             return true;

@@ -14,24 +14,18 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
 import java.util.List;
 
-/**
- * Runs {@code http-request}, {@code http-response} and {@code http-after-response} rules (manual
- * 4.2).
- *
- * <p>A final action ends the set with its verdict. A rewrite that fails is counted; in strict mode,
- * which is the default, it ends the set with {@link Verdict.Plain#FAILED}.
- */
+/** Interpreter of {@code http-request}, {@code http-response} and {@code http-after-response} rules (manual 4.2). <p>A final action ends the rule set with its verdict. A failed rewrite is counted; in strict mode, the default, it also ends the set with {@link Verdict.Plain#FAILED}. */
 public final class HttpRules {
 
     private HttpRules() {}
 
-    /** Which message the rules work on. */
+    /** The message that the rules act on. */
     enum Message {
         REQUEST,
         RESPONSE
     }
 
-    /** Runs request rules; after {@link Verdict.WaitForBody} running them again goes on there. */
+    /** Runs request rules. After {@link Verdict.WaitForBody}, the next call resumes at the waiting rule. */
     public static Verdict runRequest(List<Rule<HttpAction>> rules, Proxy proxy, Stream stream) {
         HttpHead head = stream.requestHead();
         return head == null || rules.isEmpty()
@@ -87,7 +81,8 @@ public final class HttpRules {
                 return verdict;
             }
             if (!verdict.equals(Verdict.Plain.CONTINUE)) {
-                // An allow on the proxy's own answer does not hide the rule that made it.
+                // An allow on a locally generated response must not hide the rule that produced
+                // it.
                 if (stream.termination().cause() == Termination.Cause.NORMAL) {
                     state.endedBy(rule);
                 }
@@ -101,7 +96,7 @@ public final class HttpRules {
         return waits ? Verdict.Plain.PAUSE : Verdict.Plain.CONTINUE;
     }
 
-    /** Gives the variables that {@code global} sets their values; the stream is nobody's. */
+    /** Sets the variables of the {@code global} section, using a stream that has no client. */
     public static void setVariables(List<HttpAction.SetVariable> variables, Stream stream) {
         for (HttpAction.SetVariable one : variables) {
             SideEffects.setVariable(stream, one.target(), one.value(), one.format());
@@ -223,7 +218,7 @@ public final class HttpRules {
     private static Verdict waitForBody(
             HttpAction.WaitForBody wait, Stream stream, Message message, boolean resumed) {
         boolean ofRequest = message == Message.REQUEST;
-        // The wait is what keeps a request's body for all that follows the rules.
+        // Only this wait retains the request body for the steps after the rules.
         Payload kept = stream.hasRequestBody() ? stream.requestBody() : null;
         Payload body = ofRequest ? kept : stream.responseBody();
         boolean enough =

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** {@code http-request normalize-uri}: manual 4.2, RFC 3986 section 6.2.2. */
+/** Implementation of {@code http-request normalize-uri} (manual 4.2, RFC 3986 section 6.2.2). */
 final class NormalizedTarget {
 
     private NormalizedTarget() {}
 
-    /** Whether the target could be set; null when it is malformed and the rule is strict. */
+    /** Normalizes the target. Returns whether the rewrite succeeded, or null if the target is malformed and the rule is strict. */
     static @Nullable Boolean set(HttpHead head, HttpAction.NormalizeUri action) {
         String path = head.path();
         if (!path.startsWith("/")) {
@@ -62,9 +62,7 @@ final class NormalizedTarget {
         return "/" + String.join("/", kept);
     }
 
-    /**
-     * @param full whether parents of the root are dropped; otherwise they stay in front
-     */
+    /** Resolves ".." segments. @param full whether to drop segments that go above the root; otherwise they stay at the front */
     static String withoutParents(String path, boolean full) {
         List<String> kept = new ArrayList<>();
         int above = 0;
@@ -95,11 +93,7 @@ final class NormalizedTarget {
         return String.join("&", parameters);
     }
 
-    /**
-     * Escapes with capital letters, or those of unreserved characters decoded.
-     *
-     * @return null when one is malformed and that is to be told
-     */
+    /** Converts escapes to upper case, or decodes those of unreserved characters. @return null if an escape is malformed in strict mode */
     static @Nullable String escapes(String text, boolean strict, boolean decode) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {

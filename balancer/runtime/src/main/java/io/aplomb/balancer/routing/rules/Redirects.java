@@ -7,12 +7,12 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import org.jspecify.annotations.Nullable;
 
-/** Where a {@code redirect} leads to (manual 4.2 "redirect"). */
+/** Computation of the Location of a {@code redirect} (manual 4.2 "redirect"). */
 final class Redirects {
 
     private Redirects() {}
 
-    /** The Location, or null when the rule is to be ignored because it came out empty. */
+    /** Returns the Location, or null if it is empty and the rule has {@code ignore-empty}. */
     static @Nullable String location(Redirect redirect, Stream stream) {
         Scratch scratch = new Scratch(stream);
         String target = scratch.render(redirect.target());

@@ -32,24 +32,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens to an HTTP request between its arrival and the choice of a server, in HAProxy's
- * order:
+ * Processing of an HTTP request from its arrival to server selection, in HAProxy's order:
  *
  * <pre>
- *   frontend()      captures, monitor-uri, http-request rules, statistics page, redirect rules
- *   chooseBackend() use_backend, default_backend
- *   backend()       http-request rules, statistics page, redirect rules
- *   beforeServer()  use-server, cookies, unique-id-header, forwardfor, originalto, stick rules
- *   serverRedirect()once a server is chosen: its {@code redir}
+ *   frontend()        captures, monitor-uri, http-request rules, statistics page, redirect rules
+ *   chooseBackend()   use_backend, default_backend
+ *   backend()         http-request rules, statistics page, redirect rules
+ *   beforeServer()    use-server, cookies, unique-id-header, forwardfor, originalto, stick rules
+ *   serverRedirect()  the chosen server's {@code redir}
  * </pre>
  *
- * <p>A verdict that does not go on ends the request: its termination state and counters are noted
- * already, what remains is to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a
- * verdict that waits, the same phase is called again and goes on where it stopped.
+ * <p>A final verdict ends the request. Its termination state and counters are already recorded, and the caller only has to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a waiting verdict, the caller runs the same phase again, which resumes where it stopped.
  */
 public final class RequestPhases {
 
-    /** Longest wait for the body of a form on the statistics page. */
+    /** Maximum wait for the body of a form on the statistics page. */
     private static final long FORM_WAIT_MS = 10_000;
 
     private static final Verdict FORBIDDEN =
@@ -59,7 +56,7 @@ public final class RequestPhases {
 
     private RequestPhases() {}
 
-    /** The frontend's part. */
+    /** Runs the frontend phase. */
     public static Verdict frontend(Stream stream) {
         Proxy proxy = stream.frontendConfig();
         if (stream.ruleState().begin()) {
@@ -71,10 +68,7 @@ public final class RequestPhases {
         return ended(common(proxy, stream), stream);
     }
 
-    /**
-     * The backend for the request, null when there is none: then the answer is 503, see {@link
-     * io.aplomb.balancer.routing.reply.ErrorKind#NO_BACKEND}. Serves TCP too.
-     */
+    /** Returns the backend for an HTTP request or TCP session, or null if there is none (see {@link io.aplomb.balancer.routing.reply.ErrorKind#NO_BACKEND}). */
     public static @Nullable BackendRuntime chooseBackend(Stream stream) {
         Proxy.FrontendPart part = stream.frontendRuntime().part();
         for (UseBackend rule : part.useBackends()) {
@@ -101,7 +95,7 @@ public final class RequestPhases {
         return backend != null && backend.isPublished() ? backend : null;
     }
 
-    /** The backend's part, once it is set in the stream; nothing for a listen section's own. */
+    /** Runs the backend phase, once the stream has a backend. Runs no rules for a listen section's own backend. */
     public static Verdict backend(Stream stream) {
         BackendRuntime backend = stream.backendRuntime();
         if (backend != null) {
@@ -112,7 +106,7 @@ public final class RequestPhases {
                 : ended(common(stream.backendConfig(), stream), stream);
     }
 
-    /** The last changes to the request, and what persistence says about the server. */
+    /** Applies the final request edits and the persistence rules. */
     public static Verdict beforeServer(Stream stream) {
         HttpHead request = stream.requestHead();
         BackendRuntime backend = stream.backendRuntime();
@@ -129,7 +123,7 @@ public final class RequestPhases {
         return done ? Verdict.Plain.CONTINUE : ended(Verdict.Plain.FAILED, stream);
     }
 
-    /** The same for TCP, once the content rules have let the session go on. */
+    /** Applies the persistence rules to a TCP session that the content rules have accepted. */
     public static void beforeTcpServer(BackendRuntime backend, Stream stream) {
         PersistExceptions.note(backend, stream);
         useServer(backend, stream);
@@ -156,7 +150,7 @@ public final class RequestPhases {
         }
     }
 
-    /** {@code server ... redir}: GET and HEAD are sent to the server's own address. */
+    /** Applies {@code server ... redir}, which redirects GET and HEAD requests to the server's own address. */
     public static Verdict serverRedirect(ServerRuntime server, Stream stream) {
         String prefix = server.config().redirectPrefix();
         HttpHead request = stream.requestHead();
@@ -189,7 +183,7 @@ public final class RequestPhases {
         return Verdict.Plain.CONTINUE;
     }
 
-    /** The frontend's {@code monitor-uri} if the request is for it, else null. */
+    /** Returns the frontend's monitor if the request matches {@code monitor-uri}, otherwise null. */
     public static @Nullable Monitor monitorOf(Stream stream) {
         Monitor monitor = stream.frontendRuntime().part().monitor();
         return monitor != null && local(stream.requestBuffer(), monitor.uri()).equals(monitor.uri())
@@ -207,7 +201,7 @@ public final class RequestPhases {
         }
     }
 
-    /** Of several fields of that name the last one is kept, as in HAProxy. */
+    /** Returns the index of the last field with this name, which is the one HAProxy captures, or -1. */
     static int lastIndexOf(HttpHead head, String header) {
         int found = -1;
         var name = ConfiguredNames.field(header);
@@ -239,17 +233,17 @@ public final class RequestPhases {
         return redirect(proxy.rules().redirects(), stream);
     }
 
-    /** The target without scheme and host, unless the URI it is compared with has them. */
+    /** Returns the target for comparison with a URI, without scheme and host unless that URI has them. */
     private static String local(HttpHead request, String uri) {
         return uri.startsWith("/") ? request.pathAndQuery() : request.target();
     }
 
-    /** Any other method goes on to the servers. */
+    /** Returns whether the statistics page handles this method. Other methods are forwarded to the servers. */
     private static boolean isForPages(HttpMethod method) {
         return method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.POST;
     }
 
-    /** Manual 4.2 "stats auth": accounts count where no rule of the page decides. */
+    /** Authorizes access to the statistics page. Accounts apply only if no rule of the page decides (manual 4.2 "stats auth"). */
     private static Verdict statistics(
             StatsPage stats, HttpHead request, Proxy proxy, Stream stream) {
         stream.figures().statistics();
@@ -268,7 +262,7 @@ public final class RequestPhases {
             return new Verdict.Authenticate(realm, proxy);
         }
         if (request.methodToken() == HttpMethod.POST && !stream.hasRequestBody()) {
-            // The administrator's form: its fields decide what is done.
+            // The admin form's fields specify the action.
             return new Verdict.WaitForBody(FORM_WAIT_MS, 0);
         }
         return new Verdict.Statistics(proxy);
@@ -294,7 +288,7 @@ public final class RequestPhases {
         return header == null || id == null || request.add(ConfiguredNames.field(header), id);
     }
 
-    /** Notes how the request ends; a verdict that goes on or waits changes nothing. */
+    /** Records the termination state and counters of a final verdict. Other verdicts change nothing. */
     private static Verdict ended(Verdict verdict, Stream stream) {
         switch (verdict) {
             case Verdict.Plain plain -> endedPlainly(plain, stream);

@@ -16,25 +16,16 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import java.util.List;
 
-/**
- * What happens to a response between its arrival and the client, in HAProxy's order: captures,
- * stick rules, http-response rules of the backend then of the frontend, persistence cookie, {@code
- * option checkcache}, http-after-response rules. Not for 1xx responses other than 101.
- */
+/** Processing of a response before it is sent to the client, in HAProxy's order: captures, stick rules, http-response rules of the backend and then the frontend, persistence cookie, {@code option checkcache}, http-after-response rules. Not applied to 1xx responses other than 101. */
 public final class ResponsePhases {
 
-    /** What {@code option checkcache} answers: 502 in the proxy's own words. */
+    /** The proxy's 502 response for {@code option checkcache}. */
     private static final Reply BLOCKED =
             new Reply(502, null, new Reply.Body.DefaultErrors(), List.of());
 
     private ResponsePhases() {}
 
-    /**
-     * Runs all of it. A verdict that does not go on throws the response away: termination state and
-     * counters are noted, what remains is to send {@link
-     * io.aplomb.balancer.routing.reply.Replies#of}. After one that waits for the body it is called
-     * again.
-     */
+    /** Runs all phases. A final verdict discards the response: termination state and counters are recorded, and the caller only has to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a verdict that waits for the body, call it again. */
     public static Verdict response(Stream stream) {
         HttpHead response = stream.responseHead();
         BackendRuntime backend = stream.backendRuntime();
@@ -52,7 +43,7 @@ public final class ResponsePhases {
             return ended(verdict, stream);
         }
         CookieCapture.ofResponse(response, stream);
-        // A frontend's cache answers before there is a backend.
+        // A frontend's cache responds before a backend is chosen.
         verdict = backend == null ? verdict : cookies(response, backend, stream);
         if (!verdict.goesOn()) {
             return verdict;
@@ -80,11 +71,7 @@ public final class ResponsePhases {
         return Verdict.Plain.CONTINUE;
     }
 
-    /**
-     * The http-after-response rules on any response that goes to the client, the proxy's own too.
-     *
-     * @return false when a rewrite failed in strict mode
-     */
+    /** Runs the http-after-response rules, which apply to every response, including locally generated ones. @return false if a rewrite failed in strict mode */
     public static boolean afterResponse(Stream stream) {
         return (stream.isOwnBackend() || ruled(stream.backendConfig(), stream))
                 && ruled(stream.frontendConfig(), stream);

@@ -3,7 +3,7 @@ package io.aplomb.balancer.routing.rules;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.routing.stream.Stream;
 
-/** Renders formats for one stream into a builder that is used again. */
+/** Renderer of log formats for one stream, with a reusable builder. */
 record Scratch(Stream stream, StringBuilder builder) {
 
     Scratch(Stream stream) {

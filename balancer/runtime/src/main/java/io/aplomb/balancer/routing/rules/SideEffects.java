@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Actions that change the stream, not its messages; HTTP and TCP rules share them. A sample that is
- * absent leaves everything as it is.
- */
+/** Actions that change the stream rather than its messages, shared by HTTP and TCP rules. An action whose sample is absent does nothing. */
 final class SideEffects {
 
     private static final Logger LOG = LoggerFactory.getLogger(SideEffects.class);
@@ -124,7 +121,7 @@ final class SideEffects {
         }
     }
 
-    /** What a pattern set cannot take, such as a word among addresses, leaves it as it is. */
+    /** Updates a pattern set. An invalid pattern, such as text in a set of addresses, is ignored. */
     static void patterns(Stream stream, HttpAction.ChangePatterns action) {
         Scratch scratch = new Scratch(stream);
         String key = scratch.render(action.key());
@@ -164,7 +161,7 @@ final class SideEffects {
         }
     }
 
-    /** Whether there is a name to look up. */
+    /** Pauses the rules for a DNS lookup. Returns false if there is no name to look up. */
     static boolean lookUp(Stream stream, NameLookup lookup) {
         String host = lookup.name().evaluateText(stream);
         if (host == null || host.isEmpty()) {
@@ -174,7 +171,7 @@ final class SideEffects {
         return true;
     }
 
-    /** Whether there is a time to wait. */
+    /** Pauses the rules for a time. Returns false if the duration is absent or not positive. */
     static boolean pause(Stream stream, HttpAction.Pause action) {
         SampleExpression expression = action.expression();
         Long timeMs =
@@ -186,7 +183,7 @@ final class SideEffects {
         return true;
     }
 
-    /** Numbers the directive could not state change nothing. */
+    /** Sets the retry count. Values outside the directive's range are ignored. */
     static void retries(Stream stream, @Nullable SampleExpression expression, int fixed) {
         Long number = expression == null ? Long.valueOf(fixed) : integer(stream, expression);
         if (number != null && number >= 0 && number <= MAX_RETRIES) {
@@ -226,7 +223,7 @@ final class SideEffects {
         }
     }
 
-    /** A TCP port, or -1 when the sample is absent or out of range. */
+    /** Returns the sample as a TCP port, or -1 if it is absent or out of range. */
     static int port(Stream stream, SampleExpression expression) {
         Long value = integer(stream, expression);
         return value == null || value < 0 || value > 65_535 ? -1 : value.intValue();

@@ -9,7 +9,7 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import java.util.regex.Matcher;
 
-/** The actions on the request line (manual 4.2 "http-request set-path", replace-path and kin). */
+/** Actions that edit the request target (manual 4.2 "http-request set-path", replace-path and related actions). */
 final class TargetEdits {
 
     private TargetEdits() {}
@@ -40,7 +40,7 @@ final class TargetEdits {
 
     static boolean set(HttpHead head, TargetPart part, String value) {
         if (part != TargetPart.URI && head.target().equals("*")) {
-            // OPTIONS for the whole server has no place for a query.
+            // The target "*" cannot have a query.
             return part == TargetPart.QUERY || head.setTarget(value);
         }
         return switch (part) {
@@ -55,7 +55,7 @@ final class TargetEdits {
         };
     }
 
-    /** RFC 9112 section 3.2.2: with an authority in the target, Host has to say the same. */
+    /** Sets the URI and updates Host to match its authority (RFC 9112 section 3.2.2). */
     private static boolean setUri(HttpHead head, String uri) {
         if (!head.setTarget(uri)) {
             return false;

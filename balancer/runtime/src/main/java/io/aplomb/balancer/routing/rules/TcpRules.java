@@ -15,15 +15,12 @@ import io.aplomb.balancer.state.Counter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs {@code tcp-request} and {@code tcp-response} rules (manual 4.2). A set in which no rule
- * decides accepts. Rejections are counted and noted in the termination state here.
- */
+/** Interpreter of {@code tcp-request} and {@code tcp-response} rules (manual 4.2). A rule set accepts unless a rule decides otherwise. This class counts rejections and records them in the termination state. */
 public final class TcpRules {
 
     private TcpRules() {}
 
-    /** The layer a set belongs to. */
+    /** The layer of a rule set. */
     private enum Layer {
         CONNECTION,
         SESSION,
@@ -31,7 +28,7 @@ public final class TcpRules {
         RESPONSE_CONTENT
     }
 
-    /** Right after the accept, before any handshake; what is tracked lasts for the connection. */
+    /** Runs the connection rules, after accept and before any handshake. Their tracking lasts for the connection. */
     public static TcpVerdict connection(Stream stream) {
         Proxy proxy = stream.frontendConfig();
         TcpVerdict verdict =
@@ -43,7 +40,7 @@ public final class TcpRules {
         return verdict;
     }
 
-    /** After the handshakes. */
+    /** Runs the session rules, after the handshakes. */
     public static TcpVerdict session(Stream stream) {
         Proxy proxy = stream.frontendConfig();
         TcpVerdict verdict = run(proxy.rules().tcpRequestSession(), proxy, stream, Layer.SESSION);
@@ -56,12 +53,7 @@ public final class TcpRules {
         return verdict;
     }
 
-    /**
-     * When bytes of the request came: first for the frontend, then for the backend. To be run again
-     * after {@link TcpVerdict#MORE_INPUT} when more came or {@link
-     * io.aplomb.balancer.model.RuleSets#inspectDelayMs()} is over and the input is said to be
-     * final.
-     */
+    /** Runs the request content rules of the frontend or, later, the backend. After {@link TcpVerdict#MORE_INPUT}, call it again when more data arrives, or with the input marked final when {@link io.aplomb.balancer.model.RuleSets#inspectDelayMs()} expires. */
     public static TcpVerdict requestContent(Proxy proxy, Stream stream) {
         TcpVerdict verdict =
                 run(proxy.rules().tcpRequestContent(), proxy, stream, Layer.REQUEST_CONTENT);
@@ -72,7 +64,7 @@ public final class TcpRules {
         return verdict;
     }
 
-    /** When bytes of the response came: the backend's rules. */
+    /** Runs the backend's response content rules. */
     public static TcpVerdict responseContent(Proxy proxy, Stream stream) {
         stream.beginResponseRules();
         TcpVerdict verdict =
@@ -123,7 +115,7 @@ public final class TcpRules {
         return accepting;
     }
 
-    /** Captures and tracking wait for their sample as conditions do. */
+    /** Returns whether a capture or track action must wait for its sample, as conditions do. */
     private static boolean awaitsSample(TcpAction action, Stream stream) {
         SampleExpression sample =
                 switch (action) {
@@ -134,7 +126,7 @@ public final class TcpRules {
         return sample != null && sample.mayChange(stream) && sample.evaluate(stream) == null;
     }
 
-    /** The verdict of a final action, null to go on. */
+    /** Runs an action. Returns its verdict, or null to continue with the next rule. */
     private static @Nullable TcpVerdict act(
             TcpAction action, Proxy proxy, Stream stream, Layer layer) {
         return switch (action) {
@@ -213,7 +205,7 @@ public final class TcpRules {
                     TcpAction.ExpectProxy _,
                     TcpAction.ExpectNetScaler _,
                     TcpAction.Resolve _ -> {
-                // The caller has taken these as verdicts.
+                // The caller has already turned these into verdicts.
             }
         }
     }

@@ -1,31 +1,28 @@
 package io.aplomb.balancer.routing.rules;
 
-/** What a {@code tcp-request} or {@code tcp-response} rule set says. */
+/** Result of a {@code tcp-request} or {@code tcp-response} rule set. */
 public enum TcpVerdict {
-    /** Go on. */
+    /** Continue. */
     ACCEPT,
-    /** Go on, after reading a PROXY protocol header. */
+    /** Continue after reading a PROXY protocol header. */
     EXPECT_PROXY,
-    /** Go on, after reading NetScaler's header. */
+    /** Continue after reading a NetScaler Client IP header. */
     EXPECT_NETSCALER,
-    /** Go on in HTTP mode. */
+    /** Continue in HTTP mode. */
     SWITCH_TO_HTTP,
-    /** Go on in HTTP mode, where the client has to speak HTTP/1. */
+    /** Continue in HTTP mode, requiring HTTP/1. */
     SWITCH_TO_HTTP1,
-    /** Go on in HTTP mode, where the client has to speak HTTP/2. */
+    /** Continue in HTTP mode, requiring HTTP/2. */
     SWITCH_TO_HTTP2,
-    /** Close; a connection rule resets. */
+    /** Close the connection, with a reset for a connection rule. */
     REJECT,
-    /** Forget the connection without telling the peer. */
+    /** Drop the connection without notifying the peer. */
     SILENT_DROP,
     /** {@code tcp-response content close}: close the server's side. */
     CLOSE,
-    /** A condition needs bytes that may still come: run again then, or with the input final. */
+    /** A condition needs more data. Run the rules again when it arrives, or with the input marked final. */
     MORE_INPUT,
-    /**
-     * A rule waits for {@link io.aplomb.balancer.routing.stream.RuleState#pause}: run again after
-     * that.
-     */
+    /** A rule is waiting for {@link io.aplomb.balancer.routing.stream.RuleState#pause}. Run the rules again afterwards. */
     PAUSE,
     /** A condition could not be evaluated. */
     FAILED

@@ -5,27 +5,24 @@ import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** What to do with a stream after a set of rules. The usual verdicts are constants. */
+/** Result of a set of HTTP rules. The common verdicts are constants. */
 public sealed interface Verdict {
 
-    /** Verdicts that need no more words. */
+    /** Verdicts without parameters. */
     enum Plain implements Verdict {
-        /** Go on with the next phase. */
+        /** Continue with the next phase. */
         CONTINUE,
-        /** An {@code allow} ended this set of rules; go on with the next phase. */
+        /** An {@code allow} ended this rule set; continue with the next phase. */
         ALLOW,
-        /** Close without an answer ({@code http-request reject}). */
+        /** Close without a response ({@code http-request reject}). */
         CLOSE,
-        /** Forget the connection without telling the client ({@code silent-drop}). */
+        /** Drop the connection without notifying the client ({@code silent-drop}). */
         DROP,
-        /**
-         * A rule waits for {@link io.aplomb.balancer.routing.stream.RuleState#pause}; then run it
-         * again.
-         */
+        /** A rule is waiting for {@link io.aplomb.balancer.routing.stream.RuleState#pause}. Run the phase again afterwards. */
         PAUSE,
-        /** A rule found the request malformed: answer 400. */
+        /** A rule found the request malformed; respond with 400. */
         MALFORMED,
-        /** The proxy failed to do what a rule says: answer 500. */
+        /** An action failed; respond with 500. */
         FAILED;
 
         @Override
@@ -34,51 +31,40 @@ public sealed interface Verdict {
         }
     }
 
-    /** Refused: send this answer. */
+    /** Deny with this response. */
     record Deny(Reply reply) implements Verdict {}
 
-    /** Refused: send this answer after {@code timeout tarpit}. */
+    /** Deny with this response after {@code timeout tarpit}. */
     record Tarpit(Reply reply) implements Verdict {}
 
-    /** Answered by the proxy. */
+    /** Send this locally generated response. */
     record Answer(Reply reply) implements Verdict {}
 
-    /** Answered by a redirect. */
+    /** Send a redirect. */
     record Redirect(HttpAction.Redirect redirect, String location) implements Verdict {}
 
-    /**
-     * Answered by a redirect to a server clients reach by themselves ({@code server ... redir}).
-     */
+    /** Redirect to a server that clients reach directly ({@code server ... redir}). */
     record ServerRedirect(String location) implements Verdict {}
 
-    /** Ask for credentials; a null realm is the proxy's name. */
+    /** Request credentials. A null realm means the proxy's name. */
     record Authenticate(@Nullable String realm, Proxy proxy) implements Verdict {}
 
-    /** Answered by {@code monitor-uri}: 200, or 503 when it is to fail; it is not logged. */
+    /** Respond to {@code monitor-uri} with 200, or 503 on failure, without logging. */
     record Monitor(boolean fail) implements Verdict {}
 
     /** Hand the request to the statistics page of this proxy. */
     record Statistics(Proxy proxy) implements Verdict {}
 
-    /**
-     * Hand the request to the metrics exporter.
-     *
-     * @param stub only the figures of nginx's {@code stub_status} are wanted
-     */
+    /** Hand the request to the metrics exporter. @param stub whether to return only the statistics of nginx's {@code stub_status} */
     record Metrics(boolean stub) implements Verdict {}
 
-    /** Answered by the cache in which {@code cache-use} has found the response. */
+    /** Serve the response that {@code cache-use} found. */
     record Cached() implements Verdict {}
 
-    /**
-     * Wait for the request's body, then run the same phase again.
-     *
-     * @param timeMs at most; then 408
-     * @param atLeastBytes enough of it, 0 for all (or a full buffer)
-     */
+    /** Wait for the body, then run the same phase again. @param timeMs the maximum wait, after which a request gets 408 @param atLeastBytes the amount that suffices, or 0 for the whole body or a full buffer */
     record WaitForBody(long timeMs, long atLeastBytes) implements Verdict {}
 
-    /** Whether the stream goes on to the next phase. */
+    /** Returns whether the stream continues with the next phase. */
     default boolean goesOn() {
         return false;
     }

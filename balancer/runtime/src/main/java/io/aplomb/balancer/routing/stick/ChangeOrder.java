@@ -5,19 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * In what order the entries of a table changed, for those who tell other machines of them.
- *
- * <p>An entry has one number, that of its last change. Changes made here count from 1; what was
- * learnt from another machine stands before all of them, as it is news to nobody. An entry that
- * changes again before anybody was told keeps its number, so counting costs next to nothing while
- * nobody listens.
- *
- * <p>Under the table's lock.
- */
+/** Index of a table's entries in order of change, used for replication to peers. <p>Each entry has the number of its last change. Local changes count up from 1. Entries received from peers sort before all of them, because they need not be sent on. An entry that changes again before it was sent keeps its number, so tracking is nearly free while no peer is connected. <p>Guarded by the table's lock. */
 final class ChangeOrder {
 
-    /** Before everything. */
+    /** Sorts before every change number. */
     static final long BEGINNING = Long.MIN_VALUE;
 
     private final TreeMap<Long, StickEntry> entries = new TreeMap<>();
@@ -25,16 +16,12 @@ final class ChangeOrder {
     private long latest;
     private long latestTold;
 
-    /** The number of the last change made here, 0 if there was none. */
+    /** Returns the number of the last local change, or 0 if there was none. */
     long latest() {
         return latest;
     }
 
-    /**
-     * Notes a change made here.
-     *
-     * @return true if it is to be told, false if the entry was about to be told anyway
-     */
+    /** Records a local change. @return true if the entry became pending, false if it already was */
     boolean changed(StickEntry entry) {
         if (entry.changeNumber() > latestTold) {
             return false;
@@ -44,9 +31,7 @@ final class ChangeOrder {
         return true;
     }
 
-    /**
-     * Notes an entry another machine told of; a change made here that is still to be told stays.
-     */
+    /** Records an entry received from a peer. A pending local change keeps its number. */
     void learnt(StickEntry entry) {
         if (entry.changeNumber() == BEGINNING) {
             latestLearnt++;
@@ -58,7 +43,7 @@ final class ChangeOrder {
         entries.remove(entry.changeNumber());
     }
 
-    /** Entries with numbers above the first and up to the second one, in order, now told. */
+    /** Returns, in order, the entries numbered above {@code after} and up to {@code upTo}, and marks them as sent. */
     List<StickEntry> told(long after, long upTo, int limit) {
         List<StickEntry> found = new ArrayList<>();
         if (after >= upTo) {

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Which data the entries of a table have, and in what order they are shown. */
+/** The data types that a table's entries store, and their display order. Immutable. */
 public final class Columns {
 
-    /** Most elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
+    /** Maximum number of elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
     private static final int MAX_ELEMENTS = 100;
 
-    /** HAProxy's own order: of display, and of the numbers that its peers use for the types. */
+    /** HAProxy's order of data types, which defines both the display order and their numbers in the peers protocol. */
     public static final List<TableDataType> ORDER =
             List.of(
                     TableDataType.SERVER_ID,
@@ -43,7 +43,7 @@ public final class Columns {
                     TableDataType.GPC,
                     TableDataType.GPC_RATE);
 
-    /** One stored type: as many numbers as elements, rates with their period. */
+    /** One stored data type with its number of elements and, for a rate, its period. */
     public record Column(TableDataType type, int elements, long periodMs) {}
 
     private final Map<TableDataType, Column> columns = new EnumMap<>(TableDataType.class);
@@ -62,7 +62,7 @@ public final class Columns {
         return columns.get(type);
     }
 
-    /** All of them, in that order. */
+    /** Returns the stored columns in {@link #ORDER}. */
     public List<Column> shown() {
         return ORDER.stream().filter(columns::containsKey).map(this::present).toList();
     }
@@ -71,10 +71,7 @@ public final class Columns {
         return Objects.requireNonNull(columns.get(type));
     }
 
-    /**
-     * The array whose element stands for this single value where the table does not store the value
-     * itself (manual 4.2 "stick-table", gpc and gpt); null for all others.
-     */
+    /** Returns the array type that substitutes for a scalar type which the table does not store (manual 4.2, "stick-table", gpc and gpt), or null if there is none. */
     static @Nullable TableDataType arrayWith(TableDataType single) {
         return switch (single) {
             case GPC0, GPC1 -> TableDataType.GPC;
@@ -84,14 +81,12 @@ public final class Columns {
         };
     }
 
-    /** Which element of {@link #arrayWith}. */
+    /** Returns the index of the scalar type within {@link #arrayWith}. */
     static int elementFor(TableDataType single) {
         return single == TableDataType.GPC1 || single == TableDataType.GPC1_RATE ? 1 : 0;
     }
 
-    /**
-     * The rate that counts the same events, or null: conn_rate for conn_cnt, gpc0_rate for gpc0.
-     */
+    /** Returns the rate that counts the same events as a counter, such as conn_rate for conn_cnt, or null. */
     static @Nullable TableDataType rateBeside(TableDataType counter) {
         return switch (counter) {
             case GPC0 -> TableDataType.GPC0_RATE;

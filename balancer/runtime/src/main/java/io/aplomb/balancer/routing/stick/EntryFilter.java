@@ -4,17 +4,17 @@ import io.aplomb.balancer.expr.facts.TableDataType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code data.<type> <operator> <value>} of the command socket: all have to hold. */
+/** Conjunction of {@code data.<type> <operator> <value>} conditions from a runtime API command. */
 public record EntryFilter(List<Condition> conditions) {
 
-    /** Lets everything pass. */
+    /** Matches every entry. */
     public static final EntryFilter ALL = new EntryFilter(List.of());
 
     public EntryFilter {
         conditions = List.copyOf(conditions);
     }
 
-    /** How a value is compared. */
+    /** A comparison operator. */
     public enum Operator {
         EQ,
         NE,
@@ -34,7 +34,7 @@ public record EntryFilter(List<Condition> conditions) {
             };
         }
 
-        /** The operator of that word, or null. */
+        /** Returns the operator with the given name, or null. */
         public static @Nullable Operator of(String word) {
             for (Operator operator : values()) {
                 if (operator.name().equalsIgnoreCase(word)) {

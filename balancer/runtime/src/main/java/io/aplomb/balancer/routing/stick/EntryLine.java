@@ -2,10 +2,10 @@ package io.aplomb.balancer.routing.stick;
 
 import io.aplomb.balancer.expr.facts.TableDataType;
 
-/** One line of "show table", as HAProxy writes it. */
+/** Formatter for one entry of "show table" in HAProxy's format. */
 final class EntryLine {
 
-    /** Where HAProxy prints an address in memory, a number that names the entry stands. */
+    /** Base of the synthetic entry ids that replace HAProxy's memory addresses. */
     private static final long FIRST_NAME = 0x5500_0000_0000L;
 
     private EntryLine() {}

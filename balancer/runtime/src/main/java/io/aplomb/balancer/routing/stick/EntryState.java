@@ -4,12 +4,7 @@ import io.aplomb.balancer.expr.facts.TableDataType;
 import io.aplomb.balancer.expr.value.Value;
 import java.util.Map;
 
-/**
- * An entry of a stick table at one moment, as machines tell each other.
- *
- * @param changeNumber its place in the order of changes, see {@link StickTable#changes}
- * @param expiresInMs 0: never
- */
+/** Immutable snapshot of a stick table entry, as exchanged between peers. @param changeNumber its position in the order of changes; see {@link StickTable#changes} @param expiresInMs the remaining lifetime; 0 if it never expires */
 public record EntryState(
         long changeNumber, Value key, long expiresInMs, Map<TableDataType, StoredValue> data) {
 

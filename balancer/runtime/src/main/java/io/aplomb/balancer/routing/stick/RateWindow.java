@@ -1,12 +1,6 @@
 package io.aplomb.balancer.routing.stick;
 
-/**
- * Events over a sliding period, in three numbers: the count of the present period, that of the one
- * before, and when the present one began.
- *
- * <p>The rate is the present count plus the part of the former period that the sliding window still
- * covers, as HAProxy's frequency counters. Not thread-safe. Times in milliseconds of one clock.
- */
+/** Event rate over a sliding period, stored as the counts of the current and previous periods and the start of the current one. <p>As in HAProxy's frequency counters, the rate is the current count plus the part of the previous count that the window still covers. Times are monotonic milliseconds. Not thread-safe. */
 public final class RateWindow {
 
     private final long periodMs;
@@ -14,7 +8,7 @@ public final class RateWindow {
     private long current;
     private long previous;
 
-    /** A window of this length, at least one millisecond; one second for {@code rate-limit}. */
+    /** Creates a window with a period of at least one millisecond; {@code rate-limit} uses one second. */
     public RateWindow(long periodMs, long nowMs) {
         if (periodMs < 1) {
             throw new IllegalArgumentException("period must be positive, got " + periodMs);
@@ -27,16 +21,16 @@ public final class RateWindow {
         return periodMs;
     }
 
-    /** Counts events that happen now. */
+    /** Adds events at the given time. */
     public void add(long events, long nowMs) {
         rotate(nowMs);
         current = Math.max(0, current + events);
     }
 
-    /** Events within the last period. */
+    /** Returns the number of events within the last period. */
     public long rate(long nowMs) {
         rotate(nowMs);
-        // A lone event long ago must not flap between 1 and 0 for a whole period.
+        // Keep a single old event from flapping between 1 and 0 for a whole period.
         if (previous <= 1 && current == 0) {
             return previous;
         }
@@ -44,25 +38,25 @@ public final class RateWindow {
         return current + previous * leftMs / periodMs;
     }
 
-    /** Events that may still happen now without the rate exceeding a limit. */
+    /** Returns how many more events fit now without exceeding the limit. */
     public long room(long limit, long nowMs) {
         return Math.max(0, limit - rate(nowMs));
     }
 
-    /** Pretends that these events, and no others, just happened. */
+    /** Resets the window as if exactly these events had just occurred. */
     public void set(long events, long nowMs) {
         startMs = nowMs;
         previous = 0;
         current = events;
     }
 
-    /** All there is to know, to go on elsewhere. */
+    /** Returns the complete state, for replication. */
     StoredValue.Rate state(long nowMs) {
         rotate(nowMs);
         return new StoredValue.Rate(nowMs - startMs, current, previous);
     }
 
-    /** Goes on from what another window was. */
+    /** Restores the state of another window. */
     void restore(StoredValue.Rate state, long nowMs) {
         startMs = nowMs - state.ageMs();
         current = state.current();

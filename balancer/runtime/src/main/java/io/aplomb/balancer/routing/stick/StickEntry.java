@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One key of a table with its data. Any thread: all state is behind the table's lock. */
+/** One key of a stick table with its data. Thread-safe: all state is guarded by the table's lock. */
 final class StickEntry implements TableEntry {
 
     private final StickTable table;
@@ -32,7 +32,7 @@ final class StickEntry implements TableEntry {
         this.touchedMs = nowMs;
     }
 
-    // Under the table's lock
+    // The following methods require the table's lock.
 
     Value key() {
         return key;
@@ -58,7 +58,7 @@ final class StickEntry implements TableEntry {
         touchedMs = nowMs;
     }
 
-    /** Its place in the {@link ChangeOrder}; the beginning before it has one. */
+    /** Returns the entry's number in the {@link ChangeOrder}, or {@link ChangeOrder#BEGINNING} if it has none yet. */
     long changeNumber() {
         return changeNumber;
     }
@@ -67,7 +67,7 @@ final class StickEntry implements TableEntry {
         changeNumber = number;
     }
 
-    /** The peer that last told the others of a change: empty for this machine, null for none. */
+    /** Returns the peer that last announced a change: an empty string for the local peer, or null for none. */
     @Nullable String announcer() {
         return announcer;
     }
@@ -102,7 +102,7 @@ final class StickEntry implements TableEntry {
         return window == null ? 0L : window.rate(nowMs);
     }
 
-    /** Adds to a counter, or to a rate; nothing if it is not stored. Counters do not go below 0. */
+    /** Adds to a counter or a rate, unless the table does not store it. Counters do not go below 0. */
     void add(TableDataType type, int index, long amount, long nowMs) {
         Column column = table.columns().column(type);
         TableDataType array = column == null ? Columns.arrayWith(type) : null;
@@ -139,7 +139,7 @@ final class StickEntry implements TableEntry {
         }
     }
 
-    /** Everything stored. */
+    /** Returns all stored values. */
     Map<TableDataType, StoredValue> state(long nowMs) {
         Map<TableDataType, StoredValue> all = new EnumMap<>(TableDataType.class);
         for (Column column : table.columns().shown()) {
@@ -161,10 +161,10 @@ final class StickEntry implements TableEntry {
         return new StoredValue.Numbers(indices.mapToObj(index -> stored[index]).toList());
     }
 
-    /** Takes over what another table's entry holds, as far as this table stores it. */
+    /** Copies a value from another table's entry, to the extent that this table stores it. */
     void restore(TableDataType type, StoredValue value, long nowMs) {
         Column column = table.columns().column(type);
-        // Connections of another machine are not open here.
+        // Another machine's connections are not open on this one.
         if (column == null || type == TableDataType.CONN_CUR) {
             return;
         }

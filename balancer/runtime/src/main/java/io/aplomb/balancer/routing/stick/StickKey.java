@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** How samples become keys of a table of one type, how those are ordered and shown. */
+/** Key type of a stick table, which converts samples to keys and orders and formats them. */
 record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
 
     private static final long INTEGER_BITS = 0xffff_ffffL;
@@ -22,7 +22,7 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
         };
     }
 
-    /** The word of "show table". */
+    /** Returns the type name used in "show table". */
     String typeName() {
         return switch (type) {
             case IP -> "ip";
@@ -33,7 +33,7 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
         };
     }
 
-    /** The sample as a key, cut to the length of the table; null if it has no such form. */
+    /** Converts a sample to a key of the table's length. Returns null if it cannot be converted. */
     @Nullable Value of(Value sample) {
         return switch (sample.castTo(sampleType())) {
             case null -> null;
@@ -58,7 +58,7 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
         };
     }
 
-    /** A key comes from clients: it must not break the lines of the display. */
+    /** Escapes a key, which comes from clients and must not break the output's line structure. */
     private static String printable(String text) {
         var shown = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -80,7 +80,7 @@ record StickKey(StickTableSpec.KeyType type, int lengthBytes) {
         return shown.toString();
     }
 
-    /** Display order. Both keys are of one table. */
+    /** Compares two keys of the same table in display order. */
     static int compare(Value one, Value other) {
         if (one instanceof Value.IpValue a && other instanceof Value.IpValue b) {
             return a.address().compareTo(b.address());

@@ -17,16 +17,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@code stick-table}: keys with their data, bounded in number and in time.
- *
- * <p>An entry expires {@code expire} after it was last touched, unless a stream tracks it. When the
- * table is full the entry touched least recently that nobody tracks makes room; with {@code
- * nopurge}, or if all are tracked, the new key is refused. The entries nobody tracks stand in order
- * of their last touch, so both ends take constant time.
- *
- * <p>Any thread; one lock a table, held for one operation on one entry (the displays walk all).
- */
+/** A {@code stick-table}: keys with their data, bounded in size and lifetime. <p>An entry expires {@code expire} after it was last touched, unless a stream tracks it. A full table evicts the least recently touched untracked entry; with {@code nopurge}, or if all entries are tracked, it rejects the new key. Untracked entries are kept in order of last touch, so expiry and eviction take constant time. <p>Thread-safe. Each table has one lock, held for one operation on one entry; only dumps traverse all entries. */
 public final class StickTable implements TrackingTable {
 
     private final StickTableSpec spec;
@@ -42,9 +33,7 @@ public final class StickTable implements TrackingTable {
     private boolean untold;
     private long sequence;
 
-    /**
-     * An empty table that reads its time, in milliseconds that never go back, from the supplier.
-     */
+    /** Creates an empty table. The supplier returns monotonic milliseconds. */
     public StickTable(StickTableSpec spec, LongSupplier monotonicMs) {
         this.spec = spec;
         this.keys = new StickKey(spec.keyType(), spec.keyLength());
@@ -58,7 +47,7 @@ public final class StickTable implements TrackingTable {
         return spec;
     }
 
-    /** What its entries hold. */
+    /** Returns the data types that the entries store. */
     public Columns columns() {
         return columns;
     }
@@ -172,7 +161,7 @@ public final class StickTable implements TrackingTable {
 
     // Administration
 
-    /** What happened to an entry that was to be removed. */
+    /** Result of removing an entry. */
     public enum Removal {
         REMOVED,
         ABSENT,
@@ -210,18 +199,18 @@ public final class StickTable implements TrackingTable {
                 });
     }
 
-    /** The type of its keys as the configuration writes it. */
+    /** Returns the key type as written in the configuration. */
     public String typeName() {
         return keys.typeName();
     }
 
-    /** "# table: t, type: ip, size:204800, used:1". */
+    /** Returns the header line, such as "# table: t, type: ip, size:204800, used:1". */
     public String header() {
         return "# table: %s, type: %s, size:%d, used:%d\n"
                 .formatted(name(), keys.typeName(), spec.size(), used());
     }
 
-    /** The lines of all entries that pass the filter, in order of their keys. */
+    /** Returns the lines of all entries that pass the filter, in key order. */
     public String lines(EntryFilter filter) {
         String lines =
                 locked(
@@ -239,7 +228,7 @@ public final class StickTable implements TrackingTable {
         return lines == null ? "" : lines;
     }
 
-    /** The line of one key, or null if there is none. */
+    /** Returns the line of one key, or null if there is no such entry. */
     public @Nullable String line(Value key) {
         return locked(
                 nowMs -> {
@@ -248,40 +237,34 @@ public final class StickTable implements TrackingTable {
                 });
     }
 
-    /** True if this data is stored. */
+    /** Returns whether the table stores the data type. */
     public boolean stores(TableDataType type) {
         return columns.column(type) != null;
     }
 
-    /** A text from the command socket as a key, or null if it is none of this table. */
+    /** Parses a key from a runtime API command. Returns null if it is invalid for this table. */
     public @Nullable Value key(String text) {
         Value key = keys.of(Value.of(text));
-        // Unlike a sample, a number is not cut to fit.
+        // Unlike a sample, an out-of-range number is rejected rather than truncated.
         return key instanceof Value.IntValue(long number) && !text.matches("0*" + number)
                 ? null
                 : key;
     }
 
-    // Other machines
+    // Replication
 
-    /** Who is called, on the thread that changes an entry, when there is something to tell. */
+    /** Sets the listener that is called, on the modifying thread, when changes are ready to send. */
     public void onChange(Runnable listener) {
         changeWaits = listener;
     }
 
-    /** The number of the last change made here; 0 without any, or if the table is not shared. */
+    /** Returns the number of the last local change, or 0 if there is none or the table is not shared. */
     public long latestChange() {
         Long latest = locked(_ -> changes == null ? 0L : changes.latest());
         return latest == null ? 0 : latest;
     }
 
-    /**
-     * Entries in order of their last change. Those learnt from other machines come before number 0,
-     * those changed here after it.
-     *
-     * @param after {@link Long#MIN_VALUE} to begin with all
-     * @param upTo the last one wanted
-     */
+    /** Returns entries in order of their last change. Entries received from peers have negative numbers, local changes positive ones. @param after exclusive lower bound; {@link Long#MIN_VALUE} to include all @param upTo inclusive upper bound */
     public List<EntryState> changes(long after, long upTo, int limit) {
         List<EntryState> states =
                 locked(
@@ -299,12 +282,7 @@ public final class StickTable implements TrackingTable {
                 entry.changeNumber(), entry.key(), expiresInMs(entry, nowMs), entry.state(nowMs));
     }
 
-    /**
-     * How an entry of another machine comes here.
-     *
-     * @param snapshot as part of all that the peer has, which may lack changes that are on their
-     *     way; else as a change of its own, which it tells all others too
-     */
+    /** Source of a replicated entry. @param snapshot true if it is part of a full resync, which may lack changes in flight; false if it is the peer's own change, which that peer sends to all others too */
     public record Origin(String peer, boolean snapshot) {
         private static final Origin FORMER_TABLE = new Origin("", true);
 
@@ -313,13 +291,7 @@ public final class StickTable implements TrackingTable {
         }
     }
 
-    /**
-     * Takes over an entry of another machine; nothing if the table is full. A snapshot does not
-     * replace what somebody else has announced: nobody would repeat the change that it undoes.
-     *
-     * <p>What is learnt may expire before entries that stand in front of it. It is then not found
-     * any more, and makes room when its turn comes.
-     */
+    /** Applies an entry from a peer, unless the table is full. A snapshot does not overwrite a change that another peer announced, because that change would not be sent again. <p>A received entry may expire before those ahead of it in the idle order. Lookups then ignore it, and it is removed when it reaches the front. */
     public void learn(EntryState state, Origin origin) {
         locked(
                 nowMs -> {
@@ -340,14 +312,14 @@ public final class StickTable implements TrackingTable {
                 });
     }
 
-    /** Takes over what a former table held, if its keys can be keys of this one. */
+    /** Copies the entries of the table from before a reload, if the key types match. */
     public void continueFrom(StickTable former) {
         if (!keys.equals(former.keys)) {
             return;
         }
         List<StickEntry> inOrder = former.locked(_ -> former.byLastTouch());
         for (StickEntry entry : inOrder == null ? List.<StickEntry>of() : inOrder) {
-            // One at a time: the former table is still in use.
+            // Lock per entry, because the previous table is still in use.
             EntryState state = former.locked(nowMs -> former.state(entry, nowMs));
             if (state != null) {
                 learn(state, Origin.FORMER_TABLE);
@@ -361,7 +333,7 @@ public final class StickTable implements TrackingTable {
         return all;
     }
 
-    // Inside
+    // Internals
 
     void changed(StickEntry entry) {
         if (changes != null && entries.get(entry.key()) == entry) {
@@ -373,7 +345,7 @@ public final class StickTable implements TrackingTable {
         return spec.expireMs() == 0 ? 0 : Math.max(0, entry.touchedMs() + spec.expireMs() - nowMs);
     }
 
-    /** Runs under the lock, after the expired entries are gone. */
+    /** Runs an operation under the lock after removing expired entries. */
     <T extends @Nullable Object> T locked(LongFunction<T> operation) {
         boolean tell = false;
         lock.lock();
@@ -463,6 +435,6 @@ public final class StickTable implements TrackingTable {
         if (entry instanceof StickEntry own) {
             return own;
         }
-        throw new IllegalArgumentException("an entry of another kind of table");
+        throw new IllegalArgumentException("entry belongs to another table implementation");
     }
 }

@@ -3,30 +3,26 @@ package io.aplomb.balancer.routing.stick;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an entry holds of one data type, with all that another table needs to go on from it. */
+/** The complete stored state of one data type in an entry, from which another table can restore it. */
 public sealed interface StoredValue {
 
-    /** Counters and tags: one, or as many as the array has. */
+    /** A counter or tag, or an array of them. */
     record Numbers(List<Long> elements) implements StoredValue {
         public Numbers {
             elements = List.copyOf(elements);
         }
     }
 
-    /** Rates: one, or as many as the array has. */
+    /** A rate, or an array of rates. */
     record Rates(List<Rate> elements) implements StoredValue {
         public Rates {
             elements = List.copyOf(elements);
         }
     }
 
-    /** The name of a server, null if none is remembered. */
+    /** A server name, or null if none is stored. */
     record Name(@Nullable String text) implements StoredValue {}
 
-    /**
-     * A {@link RateWindow} at one moment.
-     *
-     * @param ageMs how long ago the present period began
-     */
+    /** Snapshot of a {@link RateWindow}. @param ageMs time since the current period started */
     record Rate(long ageMs, long current, long previous) {}
 }

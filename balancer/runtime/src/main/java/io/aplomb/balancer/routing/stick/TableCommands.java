@@ -8,16 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands {@code show table}, {@code clear table} and {@code set table} of the runtime socket
- * (management manual 9.3), with HAProxy's answers.
- *
- * <p>Any thread. The words are those after "show table" and so on; the answer ends with a line end
- * or is empty.
- */
+/** The runtime API commands {@code show table}, {@code clear table} and {@code set table}, with HAProxy's responses (management guide 9.3). <p>Each method takes the arguments after the command name and returns a response that is empty or ends with a newline. Thread-safe. */
 public final class TableCommands {
 
-    /** HAProxy reads at most this many data conditions. */
+    /** HAProxy's limit on data conditions. */
     private static final int MAX_CONDITIONS = 4;
 
     private static final String NO_TABLE = "No such table\n";
@@ -27,12 +21,12 @@ public final class TableCommands {
 
     private final Collection<StickTable> tables;
 
-    /** Commands about these tables. */
+    /** Creates the commands for the given tables. */
     public TableCommands(Collection<StickTable> tables) {
         this.tables = tables;
     }
 
-    /** {@code show table [<name> [key <key> | data.<type> <operator> <value> ...]]}. */
+    /** Runs {@code show table [<name> [key <key> | data.<type> <operator> <value> ...]]}. */
     public String show(List<String> words) {
         if (words.isEmpty()) {
             var text = new StringBuilder();
@@ -52,7 +46,7 @@ public final class TableCommands {
         };
     }
 
-    /** {@code show table <name>} for a caller who may not see its entries. */
+    /** Runs {@code show table <name>} for a client that may not see the entries. */
     public String showHeader(String name) {
         StickTable table = table(name);
         return table == null
@@ -72,7 +66,7 @@ public final class TableCommands {
         return line == null ? "" : table.header() + line;
     }
 
-    /** {@code clear table <name> [key <key> | data.<type> <operator> <value> ...]}. */
+    /** Runs {@code clear table <name> [key <key> | data.<type> <operator> <value> ...]}. */
     public String clear(List<String> words) {
         if (words.isEmpty()) {
             return "Required arguments: <table> \"data.<store_data_type>\" <operator> <value>"
@@ -108,7 +102,7 @@ public final class TableCommands {
         };
     }
 
-    /** {@code set table <name> key <key> [data.<type> <value>] ...}. */
+    /** Runs {@code set table <name> key <key> [data.<type> <value>] ...}. */
     public String set(List<String> words) {
         if (words.size() < 2) {
             return "Required arguments: <table> key <key> [data.<store_data_type> <value>]*\n";

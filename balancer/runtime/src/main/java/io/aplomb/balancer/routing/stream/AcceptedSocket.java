@@ -3,28 +3,25 @@ package io.aplomb.balancer.routing.stream;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What rules may ask of the socket of a client, and set on it. A number that the system does not
- * take, for want of a privilege, changes nothing, as in HAProxy. For the loop of the connection.
- */
+/** Properties of a client's socket that rules can read or set. As in HAProxy, a value that the system rejects for lack of privileges is ignored. Confined to the connection's event loop. */
 public interface AcceptedSocket {
 
-    /** The traffic class, 0..255. */
+    /** Sets the traffic class, 0..255. */
     void trafficClass(int value);
 
-    /** The mark that routing and filters of this machine see. */
+    /** Sets the mark used by this machine's routing and packet filters. */
     void firewallMark(int value);
 
-    /** Its own end; null for a unix socket. */
+    /** Returns the local address, or null for a unix socket. */
     @Nullable IpAddress address();
 
     int port();
 
-    /** Where the client wanted to go, before the packet filter redirected it. */
+    /** Returns the client's original destination, before any packet filter redirection. */
     @Nullable IpAddress destination();
 
     int destinationPort();
 
-    /** Whether an address is this machine's. */
+    /** Returns whether an address belongs to this machine. */
     boolean isLocal(IpAddress address);
 }

@@ -3,9 +3,7 @@ package io.aplomb.balancer.routing.stream;
 import io.aplomb.balancer.expr.facts.Payload;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Copies what has come of a body while rules run, when a sample asks for it; null at other times.
- */
+/** Source of the body data buffered so far, copied on demand for samples. Returns null unless rules are running. */
 public interface BufferedBodies {
     @Nullable Payload ofRequest();
 

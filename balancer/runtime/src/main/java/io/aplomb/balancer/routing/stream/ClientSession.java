@@ -5,33 +5,29 @@ import io.aplomb.balancer.state.ServerRuntime;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is known of a client from one request to the next: all that an idle connection keeps. Any
- * {@link Stream} of its loop and configuration can {@linkplain Stream#serve serve} it. For that
- * loop.
- */
+/** Client state that persists between requests, which is all that an idle connection retains. Any {@link Stream} of the same loop and configuration can {@linkplain Stream#serve serve} it. Confined to that loop. */
 public final class ClientSession {
 
     private final StreamConnection client = new StreamConnection();
     private final TrackedCounters tracked;
     private VariableStore variables;
 
-    /** Another session ends the variables. */
+    /** Whether another session owns the variables and clears them. */
     private boolean variablesShared;
 
     @Nullable ListenerRuntime listener;
     boolean firstRequest = true;
     boolean boundToServer;
 
-    /** By the name of their backend; null until one of them is to be preferred. */
+    /** Last server by backend name; null until one is to be preferred. */
     @Nullable Map<String, ServerRuntime> lastServers;
 
-    /** Since when it waits for its next request: microseconds since 1970, and monotonic. */
+    /** Start of the wait for the next request, in epoch microseconds and monotonic nanoseconds. */
     long idleSinceWallUs;
 
     long idleSinceNs;
 
-    /** One that is not open yet. */
+    /** Creates a session that is not open yet. */
     public ClientSession(StreamWorld world) {
         this.tracked = new TrackedCounters(world);
         this.variables = world.processVariables().newStore();
@@ -49,20 +45,20 @@ public final class ClientSession {
         return variables;
     }
 
-    /** It is one of several on a connection, whose facts, variables and counters it shares. */
+    /** Shares the connection details, variables and tracked counters of a multiplexed connection. */
     void share(ClientSession carrier) {
         client.copy(carrier.client);
         variables = carrier.variables;
         variablesShared = true;
         tracked.shareSession(carrier.tracked);
-        // As in HAProxy: a client of HTTP/2 can send any request again.
+        // As in HAProxy: an HTTP/2 client can retry any request.
         firstRequest = false;
     }
 
-    /** Goes on with all that one of a former configuration knew, and ends that one. */
+    /** Takes over the state of a session from a previous configuration, and closes that session. */
     void takeOver(ClientSession former) {
         client.copy(former.client);
-        // The store itself: streams of HTTP/2 that are under way share it.
+        // Keep the same store, because active HTTP/2 streams share it.
         variables = former.variables;
         variablesShared = former.variablesShared;
         former.variablesShared = true;
@@ -76,7 +72,7 @@ public final class ClientSession {
         former.close();
     }
 
-    /** The connection is gone and its last exchange logged. */
+    /** Releases the session after the connection has closed and its last exchange is logged. */
     public void close() {
         tracked.endSession();
         if (!variablesShared) {

@@ -3,10 +3,7 @@ package io.aplomb.balancer.routing.stream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The 103 responses rules have made and nobody has sent yet (RFC 8297). Fields added in a row are
- * of one response.
- */
+/** Buffer of the unsent 103 responses that rules have produced (RFC 8297). Consecutive fields form one response. Not thread-safe. */
 public final class EarlyHints {
 
     private static final String STATUS_LINE = "HTTP/1.1 103 Early Hints\r\n";
@@ -15,7 +12,7 @@ public final class EarlyHints {
     private final StringBuilder text = new StringBuilder();
     private boolean open;
 
-    /** Adds a field. What would break out of its line is refused, as it would be in a header. */
+    /** Adds a field. Returns false if the value contains CR, LF or NUL. */
     public boolean add(String name, String value) {
         if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0 || value.indexOf('\0') >= 0) {
             return false;
@@ -28,7 +25,7 @@ public final class EarlyHints {
         return true;
     }
 
-    /** The next field begins another response. */
+    /** Ends the current response, so that the next field starts another. */
     public void end() {
         if (open) {
             text.append(END_OF_LINE);
@@ -36,7 +33,7 @@ public final class EarlyHints {
         }
     }
 
-    /** All of them as they are sent, which are forgotten; null when there are none. */
+    /** Removes and returns the pending responses in wire format, or null if there are none. */
     public @Nullable String take() {
         end();
         if (text.isEmpty()) {

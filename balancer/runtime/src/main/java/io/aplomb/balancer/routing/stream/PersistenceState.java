@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What persistence found for a request: a server to prefer, dates of a cookie. */
+/** Persistence results for one request, such as the preferred server and cookie dates. Confined to one event loop. */
 public final class PersistenceState {
 
     private @Nullable ServerRuntime preferred;
@@ -27,7 +27,7 @@ public final class PersistenceState {
         lastSeenSeconds = 0;
     }
 
-    /** The server this request belongs to; the first one found stays. */
+    /** Sets the preferred server, unless one is already set. */
     public void prefer(ServerRuntime server, boolean evenWhenDown) {
         if (preferred == null) {
             preferred = server;
@@ -35,37 +35,37 @@ public final class PersistenceState {
         }
     }
 
-    /** The server to ask for, or null for balancing: goes into {@code Wish.prefer}. */
+    /** Returns the preferred server for {@code ServerRequest.prefer}, or null to use load balancing. */
     public @Nullable ServerRuntime preferred() {
         return preferred;
     }
 
-    /** Whether to use it though it is down ({@code option persist}, {@code force-persist}). */
+    /** Returns whether to use the preferred server even if it is down ({@code option persist}, {@code force-persist}). */
     public boolean evenIfDown() {
         return evenIfDown;
     }
 
-    /** A {@code force-persist} condition is met. */
+    /** Records that a {@code force-persist} condition matched. */
     public void force() {
         forced = true;
     }
 
-    /** Whether a server that is down is used all the same and nothing is redispatched. */
+    /** Returns whether to use a server that is down, without redispatching. */
     public boolean isForced() {
         return forced;
     }
 
-    /** An {@code ignore-persist} condition is met. */
+    /** Records that an {@code ignore-persist} condition matched. */
     public void ignore() {
         ignored = true;
     }
 
-    /** Whether the persistence cookie counts for nothing. */
+    /** Returns whether the persistence cookie is ignored. */
     public boolean isIgnored() {
         return ignored;
     }
 
-    /** Dates the cookie carried, seconds since 1970, 0 for none. */
+    /** Sets the dates from the cookie, in epoch seconds, or 0 if absent. */
     public void cookieDates(long lastSeen, long firstSeen) {
         lastSeenSeconds = lastSeen;
         firstSeenSeconds = firstSeen;
@@ -79,13 +79,13 @@ public final class PersistenceState {
         return lastSeenSeconds;
     }
 
-    /** The preferred server gave up and balancing chooses another one. */
+    /** Clears the preferred server after it failed, so that load balancing picks another. */
     void forgetServer() {
         preferred = null;
         evenIfDown = false;
     }
 
-    /** A key whose server is to be remembered once the response has come. */
+    /** Queues a key under which to store the server once the response arrives. */
     public void storeLater(TrackingTable table, Value key) {
         for (PendingStore pending : pendingStores) {
             if (pending.table.name().equals(table.name())) {
@@ -95,11 +95,11 @@ public final class PersistenceState {
         pendingStores.add(new PendingStore(table, key));
     }
 
-    /** The keys to be remembered, one a table. */
+    /** Returns the queued keys, at most one per table. */
     public List<PendingStore> pendingStores() {
         return pendingStores;
     }
 
-    /** A stick table and the key that will get the server's id. */
+    /** A stick table and the key under which to store the server's id. */
     public record PendingStore(TrackingTable table, Value key) {}
 }

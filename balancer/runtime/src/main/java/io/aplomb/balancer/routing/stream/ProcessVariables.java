@@ -8,17 +8,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code proc.} variables: one set for the process, kept over reloads. Any thread. */
+/** The {@code proc.} variables, shared by the process and preserved across reloads. Thread-safe. */
 public final class ProcessVariables {
     private final AtomicLong totalBytes = new AtomicLong();
     private final VariableStore store = new VariableStore(new ConcurrentHashMap<>(), totalBytes);
 
-    /** The value, or null. */
+    /** Returns the value, or null. */
     public @Nullable Value get(VariableName name) {
         return store.get(name);
     }
 
-    /** Sets it if there is room. */
+    /** Sets a variable if the size limits allow it. */
     public synchronized void set(
             VariableName name, Value value, GlobalSettings.VariableLimits limits) {
         store.set(name, value, limits);
@@ -28,7 +28,7 @@ public final class ProcessVariables {
         store.unset(name);
     }
 
-    /** A store for another scope, which counts towards the same total. */
+    /** Creates a store for another scope that counts toward the same total size. */
     VariableStore newStore() {
         return new VariableStore(new HashMap<>(), totalBytes);
     }

@@ -2,15 +2,15 @@ package io.aplomb.balancer.routing.stream;
 
 import io.aplomb.balancer.model.NameLookup;
 
-/** What a rule has the request wait for; then the rules go on behind it. */
+/** Event that a rule waits for before rule processing resumes. */
 public sealed interface RulePause {
 
-    /** Time that passes. */
+    /** A fixed delay. */
     record Time(long timeMs) implements RulePause {}
 
-    /** More of the request, for at most so long; the same rule is tried again. */
+    /** More request data, for at most the given time. The same rule is then evaluated again. */
     record Input(long timeMs) implements RulePause {}
 
-    /** The address of a host, as long as the name servers may take. */
+    /** The DNS resolution of a host name. */
     record Name(NameLookup lookup, String host) implements RulePause {}
 }

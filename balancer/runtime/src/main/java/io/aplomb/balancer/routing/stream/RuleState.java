@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What rules have decided for the present request, and where a waiting rule set goes on. */
-@SuppressWarnings("ReferenceEquality") // two equal rule lists are still two places in a run
+/** Decisions that rules have made for the current request, and the position at which a paused rule set resumes. Confined to one event loop. */
+@SuppressWarnings("ReferenceEquality") // two equal rule lists are still distinct positions
 public final class RuleState implements RuleFacts {
 
     private final StringBuilder scratch = new StringBuilder();
@@ -69,23 +69,23 @@ public final class RuleState implements RuleFacts {
         strict = true;
     }
 
-    /** A rule of this list waits for more input; running the list again goes on there. */
+    /** Records the index at which this list resumes after a wait. */
     public void waitAt(List<? extends Rule<?>> rules, int index) {
         waitingIn = rules;
         waitingAt = index;
     }
 
-    /** Where to begin in this list: at the rule that waited, or at the first. */
+    /** Returns the index at which to start this list: the resume position, or 0. */
     public int startOf(List<? extends Rule<?>> rules) {
         return waitingIn == rules ? waitingAt : 0;
     }
 
-    /** Whether a rule of this list has waited already. */
+    /** Returns whether this rule is resuming after a wait. */
     public boolean resumes(List<? extends Rule<?>> rules, int index) {
         return waitingIn == rules && waitingAt == index;
     }
 
-    /** Whether the rule that waits is of this list. */
+    /** Returns whether the waiting rule is in this list. */
     public boolean waitsIn(List<? extends Rule<?>> rules) {
         return waitingIn == rules;
     }
@@ -95,19 +95,19 @@ public final class RuleState implements RuleFacts {
         waitingAt = 0;
     }
 
-    /** Whether a rule set waits in its middle. */
+    /** Returns whether a rule set is paused. */
     public boolean isWaiting() {
         return waitingIn != null;
     }
 
-    /** True the first time for a request. */
+    /** Returns true on the first call for each request. */
     public boolean begin() {
         boolean first = !begun;
         begun = true;
         return first;
     }
 
-    /** 0..7, {@link Stream#LOG_SILENT} or {@link Stream#LOG_LEVEL_UNSET}. */
+    /** Returns 0..7, {@link Stream#LOG_SILENT} or {@link Stream#LOG_LEVEL_UNSET}. */
     public int logLevel() {
         return logLevel;
     }
@@ -134,7 +134,7 @@ public final class RuleState implements RuleFacts {
         tunnelTimeoutMs = timeoutMs;
     }
 
-    /** Null unless the loop sorts or times its events. */
+    /** Returns the run queue task, or null unless the loop sorts or times its events. */
     public @Nullable Task task() {
         return task;
     }
@@ -143,7 +143,7 @@ public final class RuleState implements RuleFacts {
         task = begun;
     }
 
-    /** {@code set-nice}. */
+    /** Applies {@code set-nice}. */
     public void nice(int value) {
         if (task != null) {
             task.nice(value);
@@ -166,7 +166,7 @@ public final class RuleState implements RuleFacts {
         priorityOffsetMs = value;
     }
 
-    /** {@code disable-l7-retry}. */
+    /** Returns whether {@code disable-l7-retry} has run. */
     public boolean isRetryDisabled() {
         return retryDisabled;
     }
@@ -175,19 +175,19 @@ public final class RuleState implements RuleFacts {
         retryDisabled = true;
     }
 
-    /** Who gets a copy of the request. */
+    /** Returns the mirrors that receive a copy of the request. */
     public List<HttpAction.Mirror> mirrors() {
         return mirrors;
     }
 
-    /** One copy for each backend: its last rule counts. */
+    /** Adds a mirror, replacing any earlier one for the same backend. */
     public void mirror(HttpAction.Mirror wanted) {
         mirrors = new ArrayList<>(mirrors);
         mirrors.removeIf(each -> each.backend().equals(wanted.backend()));
         mirrors.add(wanted);
     }
 
-    /** Null until a {@code cache-use} has run. */
+    /** Returns the cache transaction, or null until {@code cache-use} has run. */
     public @Nullable CacheTransaction cache() {
         return cache;
     }
@@ -201,7 +201,7 @@ public final class RuleState implements RuleFacts {
         return cache == null ? null : cache.answeringCache();
     }
 
-    /** The rate that the client has to keep, null for none. */
+    /** Returns the minimum transfer rate required of the client, or null. */
     public HttpAction.@Nullable SetMinRate minRate() {
         return minRate;
     }
@@ -210,7 +210,7 @@ public final class RuleState implements RuleFacts {
         minRate = wanted.bytesPerSecond() == 0 ? null : wanted;
     }
 
-    /** The longest request body allowed, 0 for any. */
+    /** Returns the maximum request body size, or 0 if unlimited. */
     public long maxBodyBytes() {
         return maxBodyBytes;
     }
@@ -219,7 +219,7 @@ public final class RuleState implements RuleFacts {
         maxBodyBytes = limit;
     }
 
-    /** Override of {@code retries}, -1 for none. */
+    /** Returns the override of {@code retries}, or -1. */
     public int retries() {
         return retries;
     }
@@ -228,7 +228,7 @@ public final class RuleState implements RuleFacts {
         retries = number;
     }
 
-    /** What the rule that waits last has asked for. */
+    /** Returns the most recently requested pause. */
     public @Nullable RulePause pause() {
         return pause;
     }
@@ -241,7 +241,7 @@ public final class RuleState implements RuleFacts {
         return earlyHints;
     }
 
-    /** Whether a failed rewrite ends the request with 500 ({@code strict-mode}). */
+    /** Returns whether a failed rewrite ends the request with 500 ({@code strict-mode}). */
     public boolean isStrict() {
         return strict;
     }
@@ -250,12 +250,12 @@ public final class RuleState implements RuleFacts {
         strict = on;
     }
 
-    /** A builder for texts that are made and used up at once. */
+    /** Returns a reusable builder for short-lived text. */
     public StringBuilder scratch() {
         return scratch;
     }
 
-    /** Whether any HTTP rule has done something; if none has, the heads are as they came. */
+    /** Returns whether any HTTP rule has run its action. If not, the heads are unmodified. */
     public boolean hasActed() {
         return acted;
     }
@@ -264,7 +264,7 @@ public final class RuleState implements RuleFacts {
         acted = true;
     }
 
-    /** Whether a rule has chosen the whole target, and with it its form. */
+    /** Returns whether a rule has set the whole target, and thus its form. */
     public boolean isUriSet() {
         return uriSet;
     }
@@ -282,7 +282,7 @@ public final class RuleState implements RuleFacts {
         lastRule = rule.position();
     }
 
-    /** The field that {@code http-request auth} sets in the error answer, or null. */
+    /** Returns the field that {@code http-request auth} adds to the error response, or null. */
     public Map.@Nullable Entry<String, String> challenge() {
         return challenge;
     }
@@ -291,10 +291,7 @@ public final class RuleState implements RuleFacts {
         challenge = field;
     }
 
-    /**
-     * Whether http-after-response rules have failed on an answer of the proxy's own; the error
-     * answer does not pass them again.
-     */
+    /** Returns whether http-after-response rules failed on a locally generated response. They do not run again on the resulting error response. */
     public boolean hasLastRulesFailed() {
         return lastRulesFailed;
     }

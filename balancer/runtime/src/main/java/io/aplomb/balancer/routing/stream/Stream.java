@@ -25,15 +25,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One client connection and the request on it: every fact that rules, balancing, logs and
- * statistics ask for. Mutable and reused; for the one event loop that owns the connection.
- *
- * <p>Life: {@link #open} at the accept; for each request {@link #requestHead()} is filled, the
- * rules run, the log is written, then {@link #resetForNextRequest}; {@link #close} at the end. What
- * outlasts a request is in the {@link ClientSession}, so between requests it can {@link #serve}
- * another client.
- */
+/** State of one client connection and its current request, as used by rules, load balancing, logs and statistics. Mutable and reused. Confined to the connection's event loop. <p>Life cycle: {@link #open} on accept; for each request, {@link #requestHead()} is filled, the rules run, the log is written and {@link #resetForNextRequest} is called; finally {@link #close}. State that outlives a request is in the {@link ClientSession}, so between requests a stream can {@link #serve} another client. */
 public final class Stream implements SampleContext {
 
     /** {@code set-log-level silent}. */
@@ -71,10 +63,7 @@ public final class Stream implements SampleContext {
     private boolean notHttp;
     private @Nullable String section;
 
-    /**
-     * @param request head the request parser fills
-     * @param response head the response parser fills
-     */
+    /** Creates a stream. @param request the head that the request parser fills @param response the head that the response parser fills */
     public Stream(StreamWorld world, HttpHead request, HttpHead response) {
         this.world = world;
         this.request = request;
@@ -88,16 +77,12 @@ public final class Stream implements SampleContext {
         this.figures = new StreamFigures(this);
     }
 
-    /** What it knows of its client beyond the present request. */
+    /** Returns the client state that outlives the current request. */
     public ClientSession session() {
         return session;
     }
 
-    /**
-     * Between two requests: the next one is another client's.
-     *
-     * @param next of the same world; new, or idle since any stream's {@link #resetForNextRequest}
-     */
+    /** Switches to another client between requests. @param next a session of the same environment that is new, or idle since some stream's {@link #resetForNextRequest} */
     public void serve(ClientSession next) {
         session = next;
         variables.session(next.variables());
@@ -107,7 +92,7 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** A client was accepted; its addresses are in {@link #client()} already. */
+    /** Opens the stream for an accepted client, whose addresses are already in {@link #client()}. */
     public void open(ListenerRuntime accepting) {
         session.listener = accepting;
         declareCaptures(accepting);
@@ -126,37 +111,28 @@ public final class Stream implements SampleContext {
         timers.accepted(session.idleSinceWallUs, session.idleSinceNs);
     }
 
-    /**
-     * A request begins as one of several on a connection, whose facts, session variables and
-     * tracked counters it shares.
-     *
-     * @param carrier the connection's own stream, which is closed after this one
-     */
+    /** Opens the stream on a multiplexed connection, sharing its details, session variables and tracked counters. @param carrier the connection's own stream, which is closed after this one */
     public void openWithin(ListenerRuntime accepting, Stream carrier) {
         open(accepting);
         session.share(carrier.session);
         variables.session(session.variables());
     }
 
-    /**
-     * A reload has moved a kept connection here, with all that is known of its session.
-     *
-     * @param former between two requests; this closes it
-     */
+    /** Opens the stream for a keep-alive connection that a reload has moved, keeping its session state. @param former the previous session, between requests; this method closes it */
     public void continueFrom(ListenerRuntime accepting, ClientSession former) {
         open(accepting);
         session.takeOver(former);
         variables.session(session.variables());
     }
 
-    /** The exchange is over and logged, and the connection is kept for another one. */
+    /** Prepares for the next request on the connection, after the exchange is logged. */
     public void resetForNextRequest() {
         session.tracked().endRequest();
         session.firstRequest = false;
         awaitRequest();
     }
 
-    /** The connection is gone and its last exchange logged. */
+    /** Closes the stream after the connection has closed and its last exchange is logged. */
     public void close() {
         clearRequest();
         session.close();
@@ -187,12 +163,12 @@ public final class Stream implements SampleContext {
         ruleState.clear();
     }
 
-    // ---- what the data path reports
+    // ---- events from the data path
 
-    /** The request's head is complete and may be read and edited. */
+    /** Marks the request head as complete, so that rules can read and edit it. */
     public void requestArrived() {
         requestComplete = true;
-        // HAProxy keeps one byte of its buffer for a terminator.
+        // HAProxy reserves one byte of its buffer for a terminator.
         int logged = world.proxies().config().global().tuning().logUriBytes() - 1;
         captures.requestLine(request, logged);
         clientMethod = request.methodToken();
@@ -204,7 +180,7 @@ public final class Stream implements SampleContext {
         timers.requestDone(world.monotonicNs());
     }
 
-    /** The objects that parsers fill, whether they are complete or not. */
+    /** Returns the head that the request parser fills, whether or not it is complete. */
     public HttpHead requestBuffer() {
         return request;
     }
@@ -213,13 +189,13 @@ public final class Stream implements SampleContext {
         return response;
     }
 
-    /** What came in TCP mode is the request's head, or is known to be none. */
+    /** Records whether the data received in TCP mode is an HTTP request head. */
     public void requestInspected(boolean http) {
         requestComplete = http;
         notHttp = !http;
     }
 
-    /** A session of TCP mode goes on in HTTP mode, where its input is read anew. */
+    /** Resets a TCP mode session for HTTP mode, which parses its input again. */
     public void upgradeToHttp() {
         requestComplete = false;
         notHttp = false;
@@ -233,20 +209,17 @@ public final class Stream implements SampleContext {
         return notHttp;
     }
 
-    /** The method that the client sent, by which it reads the response. */
+    /** Returns the method that the client sent, which determines how it reads the response. */
     public HttpMethod clientMethod() {
         return clientMethod;
     }
 
-    /**
-     * The server of a backend that this client asked last, if it left its connection open; else
-     * null.
-     */
+    /** Returns the server that this client last used in a backend if its connection is still open, otherwise null. */
     public @Nullable ServerRuntime lastServer(BackendRuntime of) {
         return session.lastServers == null ? null : session.lastServers.get(of.name());
     }
 
-    /** A request is through with a server, whose connection stays or not. */
+    /** Records that a request has finished with a server, and whether the connection stays open. */
     public void leftServer(ServerRuntime used, boolean connected) {
         BackendRuntime of = used.backendRuntime();
         if (!session.boundToServer && !of.part().preferLastServer()) {
@@ -262,17 +235,17 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** The server has begun an authentication that goes on with the next request. */
+    /** Records that the server started an authentication that continues with the next request. */
     public void bindToServer() {
         session.boundToServer = true;
     }
 
-    /** Whether a request of this connection was bound to its server. */
+    /** Returns whether a request on this connection was bound to its server. */
     public boolean prefersLastServer() {
         return session.boundToServer;
     }
 
-    /** The expressions of this section are evaluated next. */
+    /** Sets the section whose expressions are evaluated next. */
     public void evaluateIn(Proxy proxy) {
         section = proxy.name();
     }
@@ -289,17 +262,17 @@ public final class Stream implements SampleContext {
                 && !request.target().startsWith("/");
     }
 
-    /** Where rules find bodies that nobody has waited for; null for nowhere. */
+    /** Sets the source of bodies that no rule has waited for, or null for none. */
     public void bodies(@Nullable BufferedBodies source) {
         bodies = source;
     }
 
-    /** Whether the request's body was waited for. */
+    /** Returns whether the request body was waited for and retained. */
     public boolean hasRequestBody() {
         return requestBody != null;
     }
 
-    /** The response's head is complete and may be read and edited; request variables end. */
+    /** Marks the response head as complete, so that rules can read and edit it. Request variables go out of scope. */
     public void responseArrived() {
         responseComplete = true;
         variables.beginResponse();
@@ -307,12 +280,12 @@ public final class Stream implements SampleContext {
         timers.responseDone(world.monotonicNs());
     }
 
-    /** Request variables end, even where no head of a response is there yet. */
+    /** Ends the scope of request variables, even if there is no response head yet. */
     public void beginResponseRules() {
         variables.beginResponse();
     }
 
-    /** The response is thrown away for another attempt. */
+    /** Discards the response before a retry. */
     public void forgetResponse() {
         responseComplete = false;
         response.reset();
@@ -320,7 +293,7 @@ public final class Stream implements SampleContext {
         timers.forgetConnection();
     }
 
-    /** The proxy answers itself: request variables end, response rules see its head. */
+    /** Starts a locally generated response and returns its head. Request variables go out of scope. */
     public HttpHead beginOwnResponse() {
         response.reset();
         responseComplete = true;
@@ -328,21 +301,18 @@ public final class Stream implements SampleContext {
         return response;
     }
 
-    /** The backend was chosen. */
+    /** Sets the chosen backend. */
     public void backend(BackendRuntime chosen) {
         backend = chosen;
         section = null;
     }
 
-    /** The server was chosen, or with null given up for another. */
+    /** Sets the chosen server, or clears it with null. */
     public void server(@Nullable ServerRuntime chosen) {
         server = chosen;
     }
 
-    /**
-     * The chosen server cannot be reached and another one is chosen: the cookie that named it is
-     * told in the log as one of a server that is down.
-     */
+    /** Records a redispatch away from an unreachable server. A cookie that named it is logged as naming a server that is down. */
     public void redispatched() {
         server = null;
         persistence.forgetServer();
@@ -352,12 +322,12 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** The connection to the server is usable: its facts are in {@link #serverSide()}. */
+    /** Sets whether the server connection is established, with its details in {@link #serverSide()}. */
     public void serverConnected(boolean connected) {
         serverConnected = connected;
     }
 
-    /** Whether no more input will be waited for. */
+    /** Sets whether rules must decide without waiting for more input. */
     public void inputFinal(boolean isFinal) {
         inputFinal = isFinal;
     }
@@ -417,7 +387,7 @@ public final class Stream implements SampleContext {
         return entrance().frontendRuntime();
     }
 
-    /** Where the client came in; only while a session is open. */
+    /** Returns the listener that accepted the client. Requires an open session. */
     public ListenerRuntime entrance() {
         return Check.present(session.listener, "listener");
     }
@@ -434,30 +404,28 @@ public final class Stream implements SampleContext {
         return frontendRuntime().config();
     }
 
-    /**
-     * The backend's configuration; the frontend's as long as no backend is chosen, as in HAProxy.
-     */
+    /** Returns the backend's configuration or, as in HAProxy, the frontend's until a backend is chosen. */
     public Proxy backendConfig() {
         return backend == null ? frontendConfig() : backend.config();
     }
 
-    /** Whether there is no backend besides the frontend: none chosen, or a listen section's own. */
+    /** Returns whether no separate backend is in use: none is chosen, or it is a listen section's own. */
     public boolean isOwnBackend() {
         return backend == null || backend.config().id() == frontendConfig().id();
     }
 
-    /** Counts in the frontend and, when chosen, the backend. */
+    /** Increments a counter of the frontend and, if chosen, the backend. */
     public void count(Counter counter) {
         countFrontend(counter);
         countBackend(counter);
     }
 
-    /** Counts in the frontend and its listener only. */
+    /** Increments a counter of the frontend and its listener. */
     public void countFrontend(Counter counter) {
         entrance().count(world.loop(), counter, 1);
     }
 
-    /** Counts an amount in the frontend and, when chosen, the backend. */
+    /** Adds to a counter of the frontend and, if chosen, the backend. */
     public void count(Counter counter, long amount) {
         entrance().count(world.loop(), counter, amount);
         if (backend != null) {
@@ -465,17 +433,14 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** Counts in the backend, when chosen. */
+    /** Increments a counter of the backend, if chosen. */
     public void countBackend(Counter counter) {
         if (backend != null) {
             backend.counters().increment(world.loop(), counter);
         }
     }
 
-    /**
-     * The session is over: notes how long it took in the backend and the server. As in HAProxy one
-     * that came to no response, or in TCP mode to no connection, does not count.
-     */
+    /** Records the timings of an ended session in its backend and server. As in HAProxy, a session without a response, or without a connection in TCP mode, is not counted. */
     public void recordTimes() {
         BackendRuntime used = backend;
         if (used == null) {
@@ -493,7 +458,7 @@ public final class Stream implements SampleContext {
         }
     }
 
-    /** Counts in the server, when chosen. */
+    /** Increments a counter of the server, if chosen. */
     public void countServer(Counter counter) {
         if (server != null) {
             server.counters().increment(world.loop(), counter);
@@ -584,7 +549,7 @@ public final class Stream implements SampleContext {
 
     @Override
     public @Nullable BackendRuntime backend() {
-        // As long as none is chosen, a listen section is its own.
+        // Until a backend is chosen, a listen section is its own.
         boolean own =
                 backend == null && session.listener != null && frontendConfig().backend() != null;
         return own ? proxies().backend(frontendConfig().name()) : backend;
@@ -629,7 +594,7 @@ public final class Stream implements SampleContext {
     public @Nullable String uniqueId() {
         UniqueId configured = frontendRuntime().part().uniqueId();
         if (uniqueId == null && configured != null) {
-            uniqueId = ""; // for a format that names itself
+            uniqueId = ""; // prevents recursion if the format refers to the id
             String asking = section;
             evaluateIn(frontendConfig());
             uniqueId = configured.format().render(this);
@@ -643,7 +608,7 @@ public final class Stream implements SampleContext {
         return session.firstRequest;
     }
 
-    /** Makes the request or session that begins known to an active run queue. */
+    /** Registers the new request or session with the run queue, if that is active. */
     public void beginTask(RunQueue queue, Channel channel) {
         if (queue.isActive() && task() == null) {
             ruleState.task(queue.begin(channel, entrance().bind().options().nice()));

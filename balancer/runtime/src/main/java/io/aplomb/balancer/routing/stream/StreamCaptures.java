@@ -7,13 +7,10 @@ import io.aplomb.http.HttpHead;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is kept of a request and its response for the log (manual 8.8), cut to the length each slot
- * was declared with.
- */
+/** Parts of a request and response captured for the log (manual 8.8), truncated to each slot's declared length. Confined to one event loop. */
 public final class StreamCaptures implements Captures {
 
-    /** {@code " HTTP/1.1"}. */
+    /** Length of {@code " HTTP/1.1"}. */
     private static final int VERSION_LENGTH = 9;
 
     private static final String[] NO_TEXT = {};
@@ -30,7 +27,7 @@ public final class StreamCaptures implements Captures {
     private @Nullable String requestCookie;
     private @Nullable String responseCookie;
 
-    /** Declares the slots of a frontend, while all are empty. */
+    /** Declares the slots of a frontend. All slots must be empty. */
     void declare(int[] requestSlotLengths, int[] responseSlotLengths) {
         if (requestSlotLengths == requestLengths && responseSlotLengths == responseLengths) {
             return;
@@ -51,10 +48,7 @@ public final class StreamCaptures implements Captures {
         responseCookie = null;
     }
 
-    /**
-     * Where the request line stands in a head. Edits leave these bytes alone, so the text is made
-     * only when somebody asks for it.
-     */
+    /** Records the location of the request line in a head. Edits never overwrite these bytes, so the string is built lazily. */
     void requestLine(HttpHead head, int maxLength) {
         requestHead = head;
         lineOffset = head.targetOffset() - head.method().length() - 1;
@@ -65,7 +59,7 @@ public final class StreamCaptures implements Captures {
         }
     }
 
-    /** Whether a method and a version stand one space away from the target. */
+    /** Returns whether single spaces separate the target from the method and the version. */
     private static boolean isSpacedOnce(HttpHead head) {
         byte[] bytes = head.array();
         int from = head.targetOffset();
@@ -77,7 +71,7 @@ public final class StreamCaptures implements Captures {
                 && bytes[end + 1] != ' ';
     }
 
-    /** The line is not the received one any more. */
+    /** Rebuilds the request line when it differs from the received bytes. */
     void normalized(HttpHead head, int maxLength) {
         requestLine =
                 cut(head.method() + " " + head.target() + " HTTP/" + head.version(), maxLength);
@@ -91,12 +85,12 @@ public final class StreamCaptures implements Captures {
         responseCookie = text;
     }
 
-    /** The client's captured cookie with its name, null when it sent none. */
+    /** Returns the captured request cookie with its name, or null. */
     public @Nullable String requestCookie() {
         return requestCookie;
     }
 
-    /** The server's captured cookie with its name, null when it set none. */
+    /** Returns the captured response cookie with its name, or null. */
     public @Nullable String responseCookie() {
         return responseCookie;
     }

@@ -8,13 +8,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The facts of one connection, filled by the data path; the addresses may be replaced by rules. For
- * the event loop that owns the connection.
- */
+/** Addresses and other details of one connection. The data path fills them in, and rules may override the addresses. Confined to the connection's event loop. */
 public final class StreamConnection implements ConnectionFacts {
 
-    /** In place of the destination's port: the socket is asked for both when they are wanted. */
+    /** Destination port value meaning that address and port are read from the socket on demand. */
     private static final int OF_SOCKET = -1;
 
     private @Nullable IpAddress source;
@@ -22,7 +19,7 @@ public final class StreamConnection implements ConnectionFacts {
     private @Nullable IpAddress destination;
     private int destinationPort;
 
-    /** The addresses as they were before anything replaced them; null until something does. */
+    /** The original addresses, or null until they are overridden. */
     private @Nullable StreamConnection transport;
 
     private @Nullable IpAddress ruledSource;
@@ -32,7 +29,7 @@ public final class StreamConnection implements ConnectionFacts {
     private @Nullable TlsFacts tls;
     private int httpMajorVersion;
 
-    /** What a PROXY protocol header told besides addresses, by type; null when none came. */
+    /** The PROXY protocol TLVs by type, or null if no header was received. */
     private @Nullable Map<Integer, String> proxyFields;
 
     private int errorCode;
@@ -42,7 +39,7 @@ public final class StreamConnection implements ConnectionFacts {
     private @Nullable IpAddress sourceOfText;
     private String sourceText = "";
 
-    /** Begins a new connection; addresses are null on a unix socket. */
+    /** Resets for a new connection. The addresses are null for a unix socket. */
     public void open(
             @Nullable IpAddress from, int fromPort, @Nullable IpAddress to, int toPort, int http) {
         source = from;
@@ -60,13 +57,13 @@ public final class StreamConnection implements ConnectionFacts {
         forgetRuled();
     }
 
-    /** Begins the connection of a client. */
+    /** Resets for an accepted client connection. */
     public void accepted(AcceptedSocket on, @Nullable IpAddress from, int fromPort, int http) {
         open(from, fromPort, null, OF_SOCKET, http);
         socket = on;
     }
 
-    /** Takes over all facts of another, such as the connection that carries this one. */
+    /** Copies all details from another connection, such as the multiplexed parent. */
     public void copy(StreamConnection carrier) {
         open(
                 carrier.source(),
@@ -82,12 +79,12 @@ public final class StreamConnection implements ConnectionFacts {
         socket = carrier.socket;
     }
 
-    /** The client turned out to speak another version of HTTP. */
+    /** Sets the HTTP version that the client turned out to use. */
     public void httpMajorVersion(int version) {
         httpMajorVersion = version;
     }
 
-    /** The PROXY protocol told other addresses; they hold for the whole connection. */
+    /** Applies the addresses from a PROXY protocol header to the whole connection. */
     public void proxied(
             @Nullable IpAddress from,
             int fromPort,
@@ -108,17 +105,17 @@ public final class StreamConnection implements ConnectionFacts {
         tls = facts;
     }
 
-    /** Null where there is none. */
+    /** Returns the client socket, or null. */
     public @Nullable AcceptedSocket socket() {
         return socket;
     }
 
-    /** Where kernel facts come from when asked for. */
+    /** Sets the supplier of the kernel's TCP metrics. */
     public void tcp(Supplier<@Nullable TcpFacts> facts) {
         tcp = facts;
     }
 
-    /** Why it failed; the first reason stays, as it explains the others. */
+    /** Records an error. Only the first is kept, since it explains the later ones. */
     public void error(int code, String text) {
         if (errorCode == 0) {
             errorCode = code;
@@ -126,7 +123,7 @@ public final class StreamConnection implements ConnectionFacts {
         }
     }
 
-    /** {@code set-src}: for the present request, or before the first one for the connection. */
+    /** Applies {@code set-src} to the current request or, before the first request, to the connection. */
     public void replaceSource(IpAddress address) {
         keepTransport();
         ruledSource = address;
@@ -147,7 +144,7 @@ public final class StreamConnection implements ConnectionFacts {
         ruledDestinationPort = port;
     }
 
-    /** The source as text, made once for a connection; empty on a unix socket. */
+    /** Returns the source address as cached text, or an empty string for a unix socket. */
     public String sourceText() {
         IpAddress address = source();
         if (address == null) {
@@ -160,7 +157,7 @@ public final class StreamConnection implements ConnectionFacts {
         return sourceText;
     }
 
-    /** What connection rules have set counts as the connection's own. */
+    /** Makes the addresses set by connection rules the connection's own. */
     public void keepRuledAsTransport() {
         keepRuled();
         transport = null;
@@ -179,7 +176,7 @@ public final class StreamConnection implements ConnectionFacts {
         }
     }
 
-    /** What session rules have set holds for all requests. */
+    /** Makes the addresses set by session rules apply to all requests. */
     public void keepRuled() {
         source = source();
         sourcePort = sourcePort();

@@ -10,13 +10,7 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HtxSizes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The figures of a stream as its log line tells them (manual 8.2 to 8.5).
- *
- * <p>A response has two sizes: what is {@linkplain #written written} to the client, and what
- * HAProxy {@linkplain #count counts}, which is the message as it came, before rules and
- * compression, in {@link HtxSizes}. The dialect says which one is told.
- */
+/** Metrics of a stream for its log line (manual 8.2 to 8.5). Confined to one event loop. <p>A response has two sizes: the bytes {@linkplain #written written} to the client, and the bytes that HAProxy {@linkplain #count counts}, which are the {@link HtxSizes} of the message as received, before rules and compression. The dialect selects which one is reported. */
 public final class StreamFigures implements LogFacts {
 
     private static final String NO_SERVER = "<NOSRV>";
@@ -33,7 +27,7 @@ public final class StreamFigures implements LogFacts {
     private long countedBodyBytes;
     private int lastHeadBytes;
 
-    /** What rules added to the head; negative if they took more away. */
+    /** Bytes that rules added to the head; negative if they shortened it. */
     private int headGrowthBytes;
 
     private long bytesFromClient;
@@ -80,23 +74,23 @@ public final class StreamFigures implements LogFacts {
         compression = null;
     }
 
-    /** The status sent to the client. */
+    /** Sets the status sent to the client. */
     public void status(int code) {
         status = code;
     }
 
-    /** The status the server sent. */
+    /** Sets the status that the server sent. */
     public void serverStatus(int code) {
         serverStatus = code;
     }
 
-    /** Bytes of a TCP session or a tunnel, which have one size. */
+    /** Adds bytes of a TCP session or tunnel, for which both sizes are equal. */
     public void addToClient(long bytes) {
         bytesToClient += bytes;
         countedBytes += bytes;
     }
 
-    /** A part of a response has come, or was made here. */
+    /** Counts part of a received or locally generated response. */
     public void count(int bytes) {
         countedBytes += bytes;
     }
@@ -106,25 +100,22 @@ public final class StreamFigures implements LogFacts {
         count(lastHeadBytes);
     }
 
-    /**
-     * The head that was counted last is through its rules: the line of {@code logasap} tells its
-     * size now.
-     */
+    /** Records the size of the last counted head after the rules, which the {@code logasap} line reports. */
     public void headEdited(HttpHead head) {
         headGrowthBytes = HtxSizes.ofHead(head) - lastHeadBytes;
     }
 
-    /** That line is written; all else counts the head as it came. */
+    /** Reverts to the head's received size once the {@code logasap} line is written. */
     public void loggedEarly() {
         headGrowthBytes = 0;
     }
 
-    /** So much has come of a server's body, all in all. */
+    /** Sets the total size of the server's body so far. */
     public void countBody(long totalBytes) {
         countedBodyBytes = totalBytes;
     }
 
-    /** Something came from the client that is not counted. */
+    /** Records that the client sent data that is not counted. */
     public void heard() {
         heard = true;
     }
@@ -137,13 +128,13 @@ public final class StreamFigures implements LogFacts {
         bytesFromClient += bytes;
     }
 
-    /** The next bytes {@linkplain #written written} are the final head, of this size. */
+    /** Declares that the next bytes {@linkplain #written written} are the final head, of this size. */
     public void headFollows(int headBytes) {
         bodyBytesToClient = -headBytes;
         unwrittenHeadBytes = headBytes;
     }
 
-    /** Bytes of an HTTP response, as they go on the wire. */
+    /** Counts the wire bytes of an HTTP response. */
     public void written(int bytes) {
         bytesToClient += bytes;
         bodyBytesToClient += bytes;
@@ -155,7 +146,7 @@ public final class StreamFigures implements LogFacts {
         return Math.max(0, bodyBytesToClient);
     }
 
-    /** One more connection attempt. */
+    /** Counts one retry. */
     public void retried() {
         retries++;
     }
@@ -164,12 +155,12 @@ public final class StreamFigures implements LogFacts {
         redispatched = changed;
     }
 
-    /** The line is written before the end of the data. */
+    /** Sets whether the log line is written before the transfer ends. */
     public void early(boolean isEarly) {
         early = isEarly;
     }
 
-    /** What the response is compressed with; empty for nothing, null where nothing ever is. */
+    /** Sets the compression algorithm: empty if this response is not compressed, null if compression is not configured. */
     public void compression(@Nullable String algorithm) {
         compression = algorithm;
     }
@@ -178,21 +169,17 @@ public final class StreamFigures implements LogFacts {
         return compression;
     }
 
-    /** The statistics page answers. */
+    /** Records that the statistics page serves the request. */
     public void statistics() {
         service = STATISTICS;
     }
 
-    /** The exporter for Prometheus answers. */
+    /** Records that the Prometheus exporter serves the request. */
     public void metrics() {
         service = METRICS;
     }
 
-    /**
-     * It left the queue of a server, or of the backend.
-     *
-     * @param position how many left that queue towards a server while it waited, itself included
-     */
+    /** Records that the stream left a server or backend queue. @param position the number of requests dispatched from that queue while it waited, including itself */
     public void queued(boolean inServer, int position) {
         if (inServer) {
             serverQueue += position;
@@ -201,17 +188,17 @@ public final class StreamFigures implements LogFacts {
         }
     }
 
-    /** It has a slot of a server. */
+    /** Records that the stream holds a server slot. */
     public void onServer() {
         leftOnServer = -1;
     }
 
-    /** It gave its slot of the server back, where so many were left before the next one came. */
+    /** Records that the stream released its server slot, and how many other connections the server had then. */
     public void leftServer(int othersThere) {
         leftOnServer = othersThere;
     }
 
-    /** Number of this request since the start. */
+    /** Sets the request's sequence number since startup. */
     public void requestNumber(long number) {
         requestNumber = number;
     }
@@ -369,7 +356,7 @@ public final class StreamFigures implements LogFacts {
         return requestNumber;
     }
 
-    /** Which line of its frontend the stream's log line is, from 0. */
+    /** Sets the zero-based number of this log line within its frontend. */
     public void loggedAs(long number) {
         frontendLogNumber = number;
     }

@@ -1,12 +1,6 @@
 package io.aplomb.balancer.routing.stream;
 
-/**
- * When the steps of a stream happened (manual 8.4), in monotonic nanoseconds; each is noted once by
- * the data path and read as milliseconds, -1 for a step that did not happen.
- *
- * <p>As in HAProxy the figures are differences of whole milliseconds since the accept, so that they
- * add up in the log line.
- */
+/** Timestamps of the steps of a stream (manual 8.4). The data path records them in monotonic nanoseconds; durations are read in milliseconds, with -1 for a step that did not happen. Confined to one event loop. <p>As in HAProxy, durations are differences of whole milliseconds since the accept, so that they add up in the log line. */
 public final class StreamTimers {
 
     private static final long NS_PER_MS = 1_000_000;
@@ -23,62 +17,58 @@ public final class StreamTimers {
     private long responseNs = UNSET;
     private long endNs = UNSET;
 
-    /**
-     * A connection was accepted, or on a kept connection the former exchange ended.
-     *
-     * @param wallUs microseconds since 1970
-     */
+    /** Records the accept or, on a keep-alive connection, the end of the previous exchange. @param wallUs microseconds since the epoch */
     public void accepted(long wallUs, long nowNs) {
         clear();
         acceptWallUs = wallUs;
         acceptNs = nowNs;
     }
 
-    /** The TLS and PROXY handshakes are over. */
+    /** Records the end of the TLS and PROXY protocol handshakes. */
     public void handshakeDone(long nowNs) {
         handshakeNs = nowNs;
     }
 
-    /** The first byte of the request came; noted once. */
+    /** Records the first byte of the request. Later calls are ignored. */
     public void firstByte(long nowNs) {
         if (firstByteNs == UNSET) {
             firstByteNs = nowNs;
         }
     }
 
-    /** The request's head is complete; moved when the rules have waited for its body. */
+    /** Records that the request head is complete. Called again after rules have waited for the body. */
     public void requestDone(long nowNs) {
         requestNs = nowNs;
     }
 
-    /** The body that rules have waited for did not come. */
+    /** Clears the request time, because the body that rules waited for did not arrive. */
     public void forgetRequest() {
         requestNs = UNSET;
     }
 
-    /** The stream has left the queues, or never had to wait. A retry moves it. */
+    /** Records that the stream left the queues or did not have to wait. Called again on a retry. */
     public void queueDone(long nowNs) {
         queueNs = nowNs;
     }
 
-    /** The connection to the server is there. */
+    /** Records that the server connection is established. */
     public void connectDone(long nowNs) {
         connectNs = nowNs;
     }
 
-    /** The response's head is complete. */
+    /** Records that the response head is complete. */
     public void responseDone(long nowNs) {
         responseNs = nowNs;
     }
 
-    /** The stream is over; noted once. */
+    /** Records the end of the stream. Later calls are ignored. */
     public void ended(long nowNs) {
         if (endNs == UNSET) {
             endNs = nowNs;
         }
     }
 
-    /** The connection attempt failed and another one follows. */
+    /** Clears the connect and response times before a retry. */
     public void forgetConnection() {
         connectNs = UNSET;
         responseNs = UNSET;
@@ -92,7 +82,7 @@ public final class StreamTimers {
         return acceptNs;
     }
 
-    /** The wall clock at the request's first byte. */
+    /** Returns the wall clock time of the request's first byte. */
     long requestWallUs() {
         return acceptWallUs + (firstByteNs == UNSET ? 0 : (firstByteNs - acceptNs) / NS_PER_US);
     }
@@ -127,7 +117,7 @@ public final class StreamTimers {
                 : sinceAcceptMs(responseNs) - sinceAcceptMs(connectNs);
     }
 
-    /** Td, which for HTTP begins with the response's head and for TCP with the connection. */
+    /** Returns Td, which starts at the response head for HTTP and at the connect for TCP. */
     long dataMs(boolean http, long nowNs) {
         long from = http ? responseNs : connectNs;
         return from == UNSET ? -1 : totalMs(nowNs) - sinceAcceptMs(from);

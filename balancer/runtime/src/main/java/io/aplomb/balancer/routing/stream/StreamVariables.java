@@ -7,10 +7,7 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.GlobalSettings;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The variables of a stream by scope. {@code proc} is shared by the process, {@code sess} lives as
- * long as the connection, the others as long as the request.
- */
+/** Variables of a stream by scope. {@code proc} is shared by the process, {@code sess} lasts for the connection, and the others last for the request. Confined to one thread. */
 public final class StreamVariables implements Variables {
 
     private final ProcessVariables process;
@@ -29,7 +26,7 @@ public final class StreamVariables implements Variables {
         this.message = process.newStore();
     }
 
-    /** Those of a health check, which has the scope {@code check} where a stream has messages. */
+    /** Creates the variables of a health check, which has the {@code check} scope instead of the message scopes. */
     public static StreamVariables ofCheck(
             ProcessVariables process, GlobalSettings.VariableLimits limits) {
         StreamVariables variables = new StreamVariables(process, limits, process.newStore());
@@ -70,12 +67,12 @@ public final class StreamVariables implements Variables {
         }
     }
 
-    /** Those of the scope {@code txn} begin as copies of another stream's. */
+    /** Copies the {@code txn} variables of another stream. */
     public void copyTransaction(StreamVariables original) {
         transaction.copyFrom(original.transaction);
     }
 
-    /** Request variables end where response processing begins. */
+    /** Clears the request variables when response processing starts. */
     void beginResponse() {
         if (messageScope != VariableScope.RES) {
             messageScope = VariableScope.RES;
@@ -89,13 +86,13 @@ public final class StreamVariables implements Variables {
         transaction.clear();
     }
 
-    /** Forgets all but those of the process. */
+    /** Clears all variables except those of the process. */
     public void beginSession() {
         beginRequest();
         session.clear();
     }
 
-    /** Those of the scope {@code sess} are in this store from now on. */
+    /** Sets the store for the {@code sess} scope. */
     void session(VariableStore store) {
         session = store;
     }

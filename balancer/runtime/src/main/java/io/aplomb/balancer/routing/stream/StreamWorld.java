@@ -7,25 +7,22 @@ import io.aplomb.balancer.state.RunningProxies;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a stream sees beyond itself. One per event loop; called on that loop only. The proxies and
- * with them tables and user lists are those of the configuration the stream began with.
- */
+/** Environment of the streams of one event loop, called only on that loop. Its proxies, tables and user lists belong to the configuration with which the stream started. */
 public interface StreamWorld {
 
-    /** Number of the event loop, the row of {@link io.aplomb.balancer.state.Counters}. */
+    /** Returns the index of the event loop, which is its row in {@link io.aplomb.balancer.state.Counters}. */
     int loop();
 
-    /** Microseconds since 1970, UTC. */
+    /** Returns microseconds since the epoch. */
     long wallClockUs();
 
-    /** A clock that never goes back. */
+    /** Returns the monotonic time. */
     long monotonicNs();
 
-    /** 64 random bits. */
+    /** Returns 64 random bits. */
     long nextRandom();
 
-    /** The zone of local times in log lines. */
+    /** Returns the time zone for local times in log lines. */
     ZoneId timeZone();
 
     ProcessFacts process();
@@ -36,18 +33,18 @@ public interface StreamWorld {
 
     UserLists userLists();
 
-    /** The stick table of that name, or null. */
+    /** Returns the named stick table, or null. */
     @Nullable TrackingTable table(String name);
 
-    /** Connections of the whole process, for {@code %ac}. */
+    /** Returns the number of connections in the process, for {@code %ac}. */
     long processConnections();
 
-    /** A number for each request since the start, for {@code %rt}. */
+    /** Returns the next request sequence number, for {@code %rt}. */
     long nextRequestNumber();
 
-    /** Takes a line of the {@code debug} converter. */
+    /** Accepts a line from the {@code debug} converter. */
     default void debug(String sink, String line) {}
 
-    /** Writes a line of the level alert to a backend's log. */
+    /** Writes a line at level alert to a backend's log. */
     default void alert(BackendRuntime backend, String line) {}
 }

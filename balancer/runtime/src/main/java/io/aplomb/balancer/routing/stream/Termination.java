@@ -1,11 +1,6 @@
 package io.aplomb.balancer.routing.stream;
 
-/**
- * How a stream ended: the state of HAProxy's logs (manual 8.5), two characters for TCP and two more
- * about the persistence cookie for HTTP.
- *
- * <p>The first cause and the first phase set stay, as the first failure explains the others.
- */
+/** Termination state of a stream as HAProxy logs it (manual 8.5): two characters for TCP, and two more about the persistence cookie for HTTP. Confined to one event loop. <p>Only the first cause and phase are kept, since the first failure explains the later ones. */
 public final class Termination {
 
     private Cause cause = Cause.NORMAL;
@@ -13,14 +8,14 @@ public final class Termination {
     private RequestCookie requestCookie = RequestCookie.NONE;
     private ResponseCookie responseCookie = ResponseCookie.NONE;
 
-    /** First character: who or what ended the session. */
+    /** First character: the cause of the session's end. */
     public enum Cause {
         NORMAL('-'),
         CLIENT_ABORT('C'),
         SERVER_ABORT('S'),
         /** Denied or refused by the proxy: a rule, an invalid message. */
         PROXY('P'),
-        /** Answered by the proxy itself: redirect, return, statistics. */
+        /** Answered locally by the proxy: redirect, return, statistics. */
         LOCAL('L'),
         RESOURCE('R'),
         INTERNAL('I'),
@@ -44,7 +39,7 @@ public final class Termination {
         }
     }
 
-    /** Second character: where the session was when it ended. */
+    /** Second character: the phase in which the session ended. */
     public enum Phase {
         NONE('-'),
         /** Waiting for a valid request. */
@@ -56,7 +51,7 @@ public final class Termination {
         /** Waiting for the response's head. */
         HEADERS('H'),
         DATA('D'),
-        /** The last bytes were still going to the client. */
+        /** Sending the last bytes to the client. */
         LAST('L'),
         TARPIT('T');
 
@@ -112,7 +107,7 @@ public final class Termination {
         }
     }
 
-    /** Notes why and where the stream ends; parts already noted stay. */
+    /** Records the cause and phase, unless they are already set. */
     public void end(Cause why, Phase where) {
         if (cause == Cause.NORMAL) {
             cause = why;
@@ -122,7 +117,7 @@ public final class Termination {
         }
     }
 
-    /** Forgets the end: a retry made good of it. */
+    /** Clears the cause and phase, after a retry has recovered from the failure. */
     public void retract() {
         cause = Cause.NORMAL;
         phase = Phase.NONE;
@@ -158,11 +153,7 @@ public final class Termination {
         responseCookie = ResponseCookie.NONE;
     }
 
-    /**
-     * The four characters.
-     *
-     * @param cookies whether the backend has cookie persistence: otherwise the last two are dashes
-     */
+    /** Returns the four characters. @param cookies whether the backend has cookie persistence; otherwise the last two are dashes */
     String text(boolean cookies) {
         char[] letters = {cause.letter, phase.letter, '-', '-'};
         if (cookies) {

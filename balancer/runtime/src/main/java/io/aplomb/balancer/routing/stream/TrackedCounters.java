@@ -9,45 +9,39 @@ import io.aplomb.balancer.expr.value.Value;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the slots {@code sc0}, {@code sc1} ... of a stream track (manual 4.2 "tcp-request
- * connection", track-sc). A slot filled before the first request is kept for the connection, one
- * filled by the rules of a request until that request's end; a filled slot is not filled again.
- */
+/** Stick counter slots {@code sc0}, {@code sc1}, ... of a stream (manual 4.2 "tcp-request connection", track-sc). A slot filled before the first request lasts for the connection; one filled by a request's rules lasts until that request ends. A filled slot is never overwritten. Confined to one event loop. */
 public final class TrackedCounters implements StickTables {
 
-    /** As many as there are without {@code tune.stick-counters}; others are made when used. */
+    /** Default of {@code tune.stick-counters}. Further slots are allocated on use. */
     private static final int USUAL_SLOTS = 3;
 
     private final StreamWorld world;
     private @Nullable Slot[] slots = new Slot[USUAL_SLOTS];
     private boolean requestCounted;
 
-    /** What the response's status counts as, null for nothing. */
+    /** The counter that the response status increments, or null. */
     private @Nullable TableDataType outcome;
 
     TrackedCounters(StreamWorld world) {
         this.world = world;
     }
 
-    /** The kind of rule that begins to track. */
+    /** The kind of rule that starts the tracking. */
     public enum Origin {
-        /** {@code tcp-request connection} and {@code session}: it lasts for the connection. */
+        /** {@code tcp-request connection} and {@code session}: tracking lasts for the connection. */
         SESSION,
-        /** {@code tcp-request content}: a request counts once these rules have let it pass. */
+        /** {@code tcp-request content}: a request is counted once these rules accept it. */
         CONTENT,
         HTTP
     }
 
-    /** Who ends the tracking. */
+    /** Scope that ends the tracking. */
     private enum Owner {
         REQUEST,
-        /**
-         * The request, in the content rules of its backend: the frontend has counted it already.
-         */
+        /** The request, from its backend's content rules; the frontend has already counted it. */
         BACKEND,
         SESSION,
-        /** The connection, of which this stream is one of several. */
+        /** The multiplexed connection that carries this stream. */
         CARRIER
     }
 
@@ -59,7 +53,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** What the connection tracks counts this stream's requests too. */
+    /** Shares the slots of a multiplexed connection, so that they also count this stream's requests. */
     void shareSession(TrackedCounters carrier) {
         slots = new Slot[carrier.slots.length];
         for (int i = 0; i < slots.length; i++) {
@@ -69,7 +63,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Goes on tracking what another stream did, which then tracks nothing. */
+    /** Takes over the slots of another stream, which is left with none. */
     void takeOver(TrackedCounters former) {
         slots = former.slots;
         former.slots = new Slot[0];
@@ -79,7 +73,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** A reload that changes a table makes a new one, with all counters but {@code conn_cur}. */
+    /** Rebinds a slot after a reload. A changed table is recreated with all counters except {@code conn_cur}. */
     private @Nullable Slot inPresentTable(Slot slot) {
         TrackingTable table = world.table(slot.table.name());
         if (table == slot.table) {
@@ -94,7 +88,7 @@ public final class TrackedCounters implements StickTables {
         return new Slot(slot.key, table, entry, slot.owner);
     }
 
-    /** Begins to track a key, if the slot is free. */
+    /** Starts tracking a key, if the slot is free. */
     public void track(int index, Value key, TrackingTable table, Origin origin) {
         if (slot(index) != null) {
             return;
@@ -123,7 +117,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Adds to a counter of every slot: a request, an error, bytes. */
+    /** Adds to a counter of every tracked entry. */
     public void count(TableDataType type, long amount) {
         for (Slot slot : slots) {
             if (slot != null) {
@@ -132,12 +126,12 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Adds to a counter of one slot and of what it tracks. */
+    /** Adds to a counter of the entry in one slot. */
     public void count(int index, TableDataType type, long amount) {
         count(index, type, 0, amount);
     }
 
-    /** As the other one, for one element of an array. */
+    /** Adds to one element of an array counter of the entry in one slot. */
     public void count(int index, TableDataType type, int element, long amount) {
         Slot slot = slot(index);
         if (slot != null) {
@@ -145,7 +139,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** Sets a stored value of what one slot tracks. */
+    /** Sets a stored value of the entry in one slot. */
     public void store(int index, TableDataType type, int element, long value) {
         Slot slot = slot(index);
         if (slot != null) {
@@ -153,12 +147,12 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** The connection rules accepted the client. */
+    /** Counts an accepted session. */
     public void sessionAccepted() {
         count(TableDataType.SESS_CNT, 1);
     }
 
-    /** The content rules of the backend have let the request pass: what they track counts it. */
+    /** Counts the request in the entries tracked by the backend's content rules, once they have accepted it. */
     public void backendInspected() {
         for (Slot slot : slots) {
             if (slot != null && slot.owner == Owner.BACKEND) {
@@ -167,7 +161,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** An HTTP request came; what HTTP rules begin to track on it counts it too. */
+    /** Counts an HTTP request. Entries that HTTP rules start tracking later also count it. */
     public void requestArrived() {
         if (!requestCounted) {
             requestCounted = true;
@@ -175,10 +169,7 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /**
-     * Manual 4.2 "stick-table": 4xx is the client's error, 5xx but 501 and 505 the server's
-     * failure.
-     */
+    /** Counts 4xx as a client error, and 5xx except 501 and 505 as a server failure (manual 4.2 "stick-table"). */
     void responseArrived(int status) {
         if (status >= 400 && status < 600 && status != 501 && status != 505) {
             outcome = status < 500 ? TableDataType.HTTP_ERR_CNT : TableDataType.HTTP_FAIL_CNT;
@@ -186,14 +177,14 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
-    /** A request ends: its own slots are free again. */
+    /** Frees the slots owned by the request. */
     void endRequest() {
         requestCounted = false;
         outcome = null;
         release(false);
     }
 
-    /** The connection ends. */
+    /** Frees all slots when the connection ends. */
     public void endSession() {
         requestCounted = false;
         outcome = null;

@@ -7,34 +7,30 @@ import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.StickTableSpec;
 import org.jspecify.annotations.Nullable;
 
-/** A stick table in which streams track keys and remember servers. Any thread. */
+/** Stick table in which streams track keys and store servers. Thread-safe. */
 public interface TrackingTable extends TableView {
 
-    /**
-     * The entry of this key, made if there is none, kept while tracked.
-     *
-     * @return null when the key has no form of the table's type, or the table is full
-     */
+    /** Returns the entry for a key, creating it if needed, and pins it until released. @return null if the key cannot be converted to the table's type, or the table is full */
     @Nullable TableEntry track(Value key);
 
-    /** The end of a {@link #track}. */
+    /** Releases an entry obtained from {@link #track}. */
     void release(TableEntry entry);
 
-    /** Adds to a counter of an entry and to the rate beside it, where the table stores them. */
+    /** Adds to a counter of an entry and its associated rate, if the table stores them. */
     default void count(TableEntry entry, TableDataType type, long amount) {
         count(entry, type, 0, amount);
     }
 
-    /** As the other one, for one element of an array. */
+    /** Adds to one element of an array counter. */
     void count(TableEntry entry, TableDataType type, int element, long amount);
 
-    /** Sets a stored value, where the table stores it. */
+    /** Sets a value, if the table stores it. */
     void store(TableEntry entry, TableDataType type, int index, long value);
 
-    /** Remembers the server of an entry, by its number and its name. */
+    /** Stores a server's id and name in an entry. */
     void storeServer(TableEntry entry, long id, String serverName);
 
-    /** The name of the server remembered, or null. */
+    /** Returns the stored server name, or null. */
     @Nullable String serverName(TableEntry entry);
 
     StickTableSpec spec();

@@ -7,18 +7,16 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The variables of one scope, within the sizes of {@code tune.vars.*}. One writer at a time. */
+/** Variables of one scope, limited by {@code tune.vars.*}. Allows one writer at a time. */
 final class VariableStore {
-    /** What a variable costs besides its text, as in HAProxy. */
+    /** Size charged per variable in addition to its content, as in HAProxy. */
     private static final int OVERHEAD_BYTES = 72;
 
     private final Map<String, Value> values;
     private final AtomicLong total;
     private long bytes;
 
-    /**
-     * This store's part of the total, which all threads share and so is counted only under a limit.
-     */
+    /** This store's share of the total. All threads contend for the total, so it is updated only if there is a limit. */
     private long countedBytes;
 
     VariableStore(Map<String, Value> values, AtomicLong total) {
@@ -30,7 +28,7 @@ final class VariableStore {
         return values.get(name.name());
     }
 
-    /** A value for which there is no room leaves the variable unset. */
+    /** Sets a variable, or unsets it if the value would exceed a limit. */
     void set(VariableName name, Value value, GlobalSettings.VariableLimits limits) {
         long needed = bytes - sizeOf(get(name)) + sizeOf(value);
         int limit = limits.scopeBytes().getOrDefault(name.scope(), 0);
@@ -43,7 +41,7 @@ final class VariableStore {
         bytes = needed;
     }
 
-    /** Takes the values of another store of the same scope, which are within its limit. */
+    /** Copies the values of another store of the same scope, which are already within its limit. */
     void copyFrom(VariableStore other) {
         clear();
         values.putAll(other.values);

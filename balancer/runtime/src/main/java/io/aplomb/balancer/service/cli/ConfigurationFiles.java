@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** From what {@code -f} names to the files to read. */
+/** Expands the arguments of {@code -f} to the files to read. */
 public final class ConfigurationFiles {
     private ConfigurationFiles() {}
 
-    /** A name that leads to no file; the message is for the user. */
+    /** Signals a missing or unreadable file. The message is shown to the user. */
     public static final class MissingException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -20,10 +20,7 @@ public final class ConfigurationFiles {
         }
     }
 
-    /**
-     * The files to read, in order. A folder stands for its {@code *.cfg} files in byte order,
-     * hidden ones left out, as in HAProxy (management.txt section 3).
-     */
+    /** Returns the files to read, in order. As in HAProxy (management.txt section 3), a directory expands to its non-hidden {@code *.cfg} files in byte order. */
     public static List<Path> expand(List<String> names, Path directory) throws MissingException {
         List<Path> files = new ArrayList<>();
         for (String name : names) {
@@ -45,7 +42,7 @@ public final class ConfigurationFiles {
         return files;
     }
 
-    /** The files that a name stands for now, at the start or at a reload. */
+    /** Returns the files that a name currently expands to, at startup or on reload. */
     public static List<Path> current(Path name) throws IOException {
         return StartupFiles.isDirectory(name)
                 ? StartupFiles.list(name).stream()

@@ -5,7 +5,7 @@ import io.aplomb.linux.SystemCallException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code -sf} and {@code -st}: those whose place this process has taken. */
+/** Stops the old processes named by {@code -sf} and {@code -st}. */
 final class FormerProcesses {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
 
@@ -15,7 +15,7 @@ final class FormerProcesses {
 
     private FormerProcesses() {}
 
-    /** Tells them to end, at once or with their last connection. */
+    /** Signals them to stop, immediately or after their last connection. */
     static void end(HaproxyArguments arguments) {
         int signal = arguments.has(HaproxyOption.TERMINATE) ? SIGTERM : SIGUSR1;
         for (int process : arguments.formerPids()) {
@@ -24,7 +24,7 @@ final class FormerProcesses {
                     LOG.debug("process {} is gone already", process);
                 }
             } catch (SystemCallException refused) {
-                LOG.warn("process {} cannot be told to end: {}", process, refused.getMessage());
+                LOG.warn("process {} cannot be signalled: {}", process, refused.getMessage());
             }
         }
     }

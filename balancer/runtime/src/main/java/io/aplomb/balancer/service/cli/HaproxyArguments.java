@@ -5,18 +5,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/**
- * HAProxy's command line, read.
- *
- * @param files {@code -f} and what follows {@code --}, in order, folders not yet expanded
- * @param flags the options without argument that were given
- * @param debugFlags options that begin with {@code -d} and have no entry of their own; those that
- *     tune HAProxy's engine have no effect
- * @param masterSockets each {@code -S}: an address, then options of a bind line, divided by commas
- * @param formerSocket {@code -x}: the runtime socket of the process whose listening sockets are
- *     taken over
- * @param formerPids the pids after {@code -sf} or {@code -st}
- */
+/** The parsed HAProxy command line. @param files the arguments of {@code -f} and those after {@code --}, in order, with directories not yet expanded @param flags the options given without an argument @param debugFlags other options that start with {@code -d}; those that tune HAProxy's internals have no effect @param masterSockets the argument of each {@code -S}: an address and bind options, separated by commas @param formerSocket the argument of {@code -x}: the runtime socket of the process whose listening sockets are taken over @param formerPids the PIDs after {@code -sf} or {@code -st} */
 record HaproxyArguments(
         List<String> files,
         Set<HaproxyOption> flags,
@@ -43,22 +32,19 @@ record HaproxyArguments(
         return flags.contains(flag);
     }
 
-    /**
-     * {@code -d}, {@code -db} and {@code -Ws} win over {@code -D} and the configuration's {@code
-     * daemon}.
-     */
+    /** Returns whether {@code -d}, {@code -db} or {@code -Ws} overrides {@code -D} and the configuration's {@code daemon}. */
     boolean foreground() {
         return has(HaproxyOption.DEBUG)
                 || has(HaproxyOption.FOREGROUND)
                 || has(HaproxyOption.MASTER_SYSTEMD);
     }
 
-    /** Whether HAProxy would have a master process. */
+    /** Returns whether HAProxy would run a master process. */
     boolean master() {
         return has(HaproxyOption.MASTER) || has(HaproxyOption.MASTER_SYSTEMD);
     }
 
-    /** {@code -V} wins over {@code -q} and the configuration's {@code quiet}. */
+    /** Returns whether to be quiet; {@code -V} overrides {@code -q} and the configuration's {@code quiet}. */
     boolean quiet(boolean configured) {
         return (configured || has(HaproxyOption.QUIET)) && !has(HaproxyOption.VERBOSE);
     }

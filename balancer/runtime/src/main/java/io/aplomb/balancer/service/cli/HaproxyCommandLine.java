@@ -7,13 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/**
- * Reads HAProxy's command line (management.txt section 3).
- *
- * <p>Its grammar is its own: {@code -db}, {@code -vv} and {@code -sf} are one option each, not
- * clusters of letters; nothing may be glued to an option that takes an argument; every other word
- * that begins with {@code -d} is a debug flag. No state outlives {@link #parse}.
- */
+/** Parser for HAProxy's command line (management.txt section 3). <p>The syntax differs from getopt: {@code -db}, {@code -vv} and {@code -sf} are single options rather than clusters, an option's argument must be separate from it, and any other option that starts with {@code -d} is a debug flag. No state outlives {@link #parse}. */
 final class HaproxyCommandLine {
     private final List<String> words;
     private int next;
@@ -36,12 +30,7 @@ final class HaproxyCommandLine {
         this.words = words;
     }
 
-    /**
-     * Reads the words after {@code aplomb proxy}.
-     *
-     * @throws UsageException for a word that is no option, or an argument that is missing or no
-     *     number
-     */
+    /** Parses the arguments after {@code aplomb proxy}. @throws UsageException for an unknown option, or a missing or non-numeric argument */
     static HaproxyArguments parse(List<String> words) throws UsageException {
         var line = new HaproxyCommandLine(List.copyOf(words));
         line.read();
@@ -61,7 +50,7 @@ final class HaproxyCommandLine {
                 line.formerPids);
     }
 
-    /** A command line HAProxy would answer with its usage text. */
+    /** Signals a command line for which HAProxy would print its usage text. */
     static final class UsageException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -144,11 +133,11 @@ final class HaproxyCommandLine {
         }
     }
 
-    /** {@code -sf $(cat pidfile)}: as many numbers as follow, none too. */
+    /** Consumes the PIDs that follow, as in {@code -sf $(cat pidfile)}; there may be none. */
     private void takePids() throws UsageException {
         while (next < words.size() && words.get(next).matches("[0-9]{1,9}")) {
             int pid = Integer.parseInt(words.get(next++));
-            if (pid == 0) { // to kill(2) that is the caller's whole process group
+            if (pid == 0) { // For kill(2), 0 means the caller's whole process group.
                 throw new UsageException("0 is not the id of a process");
             }
             formerPids.add(pid);

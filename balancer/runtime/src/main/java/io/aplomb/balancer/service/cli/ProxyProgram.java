@@ -8,36 +8,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/**
- * The proxy engine as the command line needs it: load a configuration, start it, steer it.
- *
- * <p>{@link #load} is pure but for reading files: it opens no socket, so {@code -c} may call it
- * beside a running proxy.
- */
+/** The command line's interface to the proxy engine: loads a configuration, then starts and controls the proxy. <p>{@link #load} only reads files. It opens no socket, so {@code -c} can call it while a proxy is running. */
 public interface ProxyProgram {
-    /**
-     * Reads and checks a configuration. Never throws for a bad one: that is what {@link
-     * Loaded#notices} are for.
-     */
+    /** Reads and validates a configuration. Errors are reported through {@link Loaded#notices}, not thrown. */
     Loaded load(Setup setup);
 
-    /**
-     * What the command line says about one run.
-     *
-     * @param files what {@code -f} names, in reading order; a folder stands for the files that it
-     *     has at each reading ({@link ConfigurationFiles#current})
-     * @param directory where relative paths start ({@code -C}); absolute
-     * @param environment for {@code ${NAME}} in the configuration
-     * @param maxConnections {@code -n}; stands above {@code global maxconn}
-     * @param defaultProxyMaxConnections {@code -N}; the maxconn of a proxy that names none
-     * @param memoryLimitMb {@code -m}
-     * @param localPeer {@code -L}; the host's name when empty
-     * @param debug {@code -d}: the engine prints what passes on standard output
-     * @param debugFlags the other options that begin with {@code -d}
-     * @param master {@code -W} or {@code -Ws}
-     * @param masterSockets each {@code -S}
-     * @param formerSocket {@code -x}: the runtime socket of who has the listening sockets
-     */
+    /** The command-line settings of one run. @param files the arguments of {@code -f} in reading order; a directory is expanded on each load ({@link ConfigurationFiles#current}) @param directory the absolute base for relative paths ({@code -C}) @param environment the variables for {@code ${NAME}} in the configuration @param maxConnections {@code -n}; overrides {@code global maxconn} @param defaultProxyMaxConnections {@code -N}; the maxconn of proxies that set none @param memoryLimitMb {@code -m} @param localPeer {@code -L}; defaults to the host name @param debug {@code -d}: print the traffic on standard output @param debugFlags the other options that start with {@code -d} @param master {@code -W} or {@code -Ws} @param masterSockets each {@code -S} @param formerSocket {@code -x}: the runtime socket of the process that holds the listening sockets */
     record Setup(
             List<Path> files,
             Path directory,
@@ -59,20 +35,20 @@ public interface ProxyProgram {
         }
     }
 
-    /** A configuration that was read and checked. */
+    /** A loaded and validated configuration. */
     interface Loaded {
-        /** Everything there is to say about it, in the order of the files. */
+        /** Returns all diagnostics, in file order. */
         List<Notice> notices();
 
-        /** Whether it can be started: no notice is an {@link Severity#ALERT}. */
+        /** Returns whether it can be started, that is, no notice is an {@link Severity#ALERT}. */
         default boolean valid() {
             return notices().stream().noneMatch(notice -> notice.severity() == Severity.ALERT);
         }
 
-        /** Whether it is valid and has something to listen on: a bind line or a runtime socket. */
+        /** Returns whether it is valid and has a bind line or a runtime socket. */
         boolean listens();
 
-        /** Reads certificates, keys and their lists as a start would; why one is of no use. */
+        /** Loads certificates, keys and certificate lists as startup would, and returns the first error. */
         Optional<String> unusableCertificate();
 
         /** {@code global daemon}. */
@@ -84,86 +60,66 @@ public interface ProxyProgram {
         /** {@code global quiet}. */
         boolean quiet();
 
-        /** {@code global pidfile}; relative ones start at {@link Setup#directory}. */
+        /** Returns {@code global pidfile}, resolved against {@link Setup#directory}. */
         Optional<Path> pidFile();
 
-        /**
-         * Opens the listeners and serves. Called at most once, and only on a valid configuration.
-         *
-         * @throws StartException when a listener or another resource cannot be had
-         */
+        /** Opens the listeners and starts serving. Call at most once, and only on a valid configuration. @throws StartException if a listener or another resource is unavailable */
         Running start() throws StartException;
     }
 
-    /** A proxy that serves. Every method may be called from any thread. */
+    /** A running proxy. Thread-safe. */
     interface Running {
-        /**
-         * Reads the files again and swaps the configuration in, or leaves the running one as it is.
-         */
+        /** Reloads the files and swaps in the new configuration, or keeps the current one on failure. */
         Reload reload();
 
-        /**
-         * Gives up the rights that only the start needed ({@code user}, {@code group}), then starts
-         * the programs. Called once, after the process id is written.
-         *
-         * @return remarks for the administrator
-         * @throws StartException when the wanted identity cannot be had
-         */
+        /** Drops the privileges that only startup needed ({@code user}, {@code group}), then starts the programs. Call once, after the pid file is written. @return warnings for the operator @throws StartException if the user or group cannot be changed */
         List<Notice> settle() throws StartException;
 
-        /**
-         * Opens the master socket, which no reload changes. Before {@link #settle}.
-         *
-         * @param bind an address, then options of a bind line, divided by commas
-         * @throws StartException when it is not right or cannot be had
-         */
+        /** Opens the master socket, which reloads do not affect. Call before {@link #settle}. @param bind an address and bind options, separated by commas @throws StartException if it is invalid or cannot be opened */
         void listenForMaster(String bind, MasterControl control) throws StartException;
 
-        /** The processes of {@code program} sections. */
+        /** Returns the processes of the {@code program} sections. */
         List<MasterControl.Child> programs();
 
-        /** 0, or the status of the program whose failure has ended the proxy. */
+        /** Returns 0, or the status of the program whose failure stopped the proxy. */
         int exitStatus();
 
-        /** Has all frontends stop accepting, or go on with it. */
+        /** Pauses or resumes accepting on all frontends. */
         void accept(boolean wanted);
 
-        /** Closes the listeners and ends with the last connection; returns at once. */
+        /** Closes the listeners and stops after the last connection. Returns immediately. */
         void drain();
 
-        /** Ends now, whatever connections there are. */
+        /** Stops immediately, closing all connections. */
         void stop();
 
-        /**
-         * Waits until the proxy has ended, by {@link #drain} or {@link #stop}. Blocks the calling
-         * thread.
-         */
+        /** Blocks until the proxy has stopped after {@link #drain} or {@link #stop}. */
         void awaitEnd() throws InterruptedException;
     }
 
-    /** How a reload went. */
+    /** The result of a reload. */
     record Reload(boolean applied, List<Notice> notices) {
         public Reload {
             notices = List.copyOf(notices);
         }
     }
 
-    /** How bad a notice is, by HAProxy's words. */
+    /** The severity of a notice, named as in HAProxy. */
     enum Severity {
-        /** For information. */
+        /** Informational. */
         NOTICE,
         /** Advice, printed with {@code -c} or {@code -dD} only. */
         DIAG,
-        /** It runs, but somebody should look at the line. */
+        /** The proxy can run, but the line should be reviewed. */
         WARNING,
-        /** It cannot run. */
+        /** The proxy cannot run. */
         ALERT
     }
 
-    /** One line for the person who started the program; the text names file and line itself. */
+    /** A diagnostic for the operator. The text includes the file and line. */
     record Notice(Severity severity, String text) {
 
-        /** As they are printed, each with its line end. */
+        /** Formats notices as they are printed, each with a line terminator. */
         public static String lines(List<Notice> notices) {
             return notices.stream()
                     .filter(notice -> notice.severity() != Severity.DIAG)
@@ -172,7 +128,7 @@ public interface ProxyProgram {
         }
     }
 
-    /** A valid configuration that could not be started; the message is for the user. */
+    /** Signals that a valid configuration could not be started. The message is shown to the user. */
     final class StartException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -21,23 +21,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * One run of {@code aplomb proxy}, from its words to its exit code: 0 for a check that found the
- * configuration valid and for every orderly end, 1 for everything else.
- *
- * <p>Blocks the thread that calls {@link #run} until the proxy has ended.
- */
+/** One invocation of {@code aplomb proxy}. The exit code is 0 for a successful check and for a clean stop, and 1 for most failures. <p>{@link #run} blocks until the proxy has stopped. */
 public final class ProxyRun {
     private static final int OK = 0;
     private static final int FAILED = 1;
 
-    /** What {@code -c} answers of a configuration that is right and has nothing to serve. */
+    /** The exit code of {@code -c} for a valid configuration without listeners. */
     private static final int NOT_STARTABLE = 2;
 
-    /** What {@code -cc} answers when it cannot tell. */
+    /** The exit code of {@code -cc} for a condition that cannot be evaluated. */
     private static final int NO_CONDITION = 2;
 
-    /** Why such a configuration does not start. */
+    /** The message for a configuration without listeners. */
     public static final String NO_LISTENER =
             "No enabled listener found (check for 'bind' directives)";
 
@@ -48,11 +43,7 @@ public final class ProxyRun {
     private final PrintStream err;
     private final String version;
 
-    /**
-     * @param engine what proxies; empty in a build that has none
-     * @param signals takes over the signals of the process, called once, before anything is opened
-     * @param version the program's own version, for {@code -v}
-     */
+    /** @param engine the proxy implementation; empty in a build without one @param signals installs the signal handlers; called once, before anything is opened @param version the Aplomb version, for {@code -v} */
     public ProxyRun(
             Optional<ProxyProgram> engine,
             Map<String, String> environment,
@@ -68,7 +59,7 @@ public final class ProxyRun {
         this.version = version;
     }
 
-    /** Does what the words after {@code aplomb proxy} say. */
+    /** Runs with the arguments after {@code aplomb proxy} and returns the exit code. */
     public int run(List<String> words) {
         Terminal terminal = new Terminal(out, err, version);
         try {
@@ -110,7 +101,7 @@ public final class ProxyRun {
         return run(engine.get(), arguments, setup, terminal);
     }
 
-    /** {@code -cc}. */
+    /** Implements {@code -cc}. */
     private int evaluate(String condition, Terminal terminal) {
         Diagnostics diagnostics = new Diagnostics();
         boolean holds = ConfigReader.holds(condition, ReadOptions.of(environment), diagnostics);
@@ -146,12 +137,12 @@ public final class ProxyRun {
         boolean mayDaemonize =
                 child.isEmpty() && !arguments.foreground() && !arguments.has(HaproxyOption.CHECK);
         if (mayDaemonize && arguments.has(HaproxyOption.DAEMON)) {
-            return daemonize(terminal); // the child checks the configuration
+            return daemonize(terminal); // The child checks the configuration.
         }
         Loaded loaded = program.load(setup);
         terminal.quiet(arguments.quiet(loaded.quiet()));
         if (loaded.valid() && mayDaemonize && loaded.daemon()) {
-            return daemonize(terminal); // the child shows the notices
+            return daemonize(terminal); // The child prints the notices.
         }
         terminal.notices(loaded.notices());
         Optional<String> objection = objection(arguments, loaded);
@@ -248,7 +239,7 @@ public final class ProxyRun {
             if (pidFile.isPresent()) {
                 PidFile.write(pidFile.get());
             }
-            // Before it gives up its rights: the kernel would refuse it then.
+            // Must precede dropping privileges, after which the kernel refuses it.
             ProcessName.take();
             for (String bind : arguments.masterSockets()) {
                 running.listenForMaster(bind, reloads);
@@ -267,7 +258,7 @@ public final class ProxyRun {
         return new Steering(running, requests, reloads).untilEnd();
     }
 
-    /** The running proxy and what signals ask of it, one request at a time. */
+    /** Applies signal requests to the running proxy, one at a time. */
     private record Steering(Running running, ProcessSignals requests, Reloads reloads) {
         int untilEnd() {
             Thread.ofPlatform().daemon().name("await-end").start(this::reportEnd);
@@ -286,7 +277,7 @@ public final class ProxyRun {
                         case PAUSE -> running.accept(false);
                         case RESUME -> running.accept(true);
                         case RELOAD -> reloads.reload();
-                        // What no signal asks of a proxy.
+                        // No signal maps to these for a proxy.
                         case WRITE_DATA, WRITE_STATISTICS -> {}
                         case ENDED -> {
                             return running.exitStatus();

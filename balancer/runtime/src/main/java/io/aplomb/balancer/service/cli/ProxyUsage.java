@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The texts of {@code aplomb proxy} that depend on nothing but the command line. */
+/** The usage and version texts of {@code aplomb proxy}. */
 public final class ProxyUsage {
     private ProxyUsage() {}
 
-    /** The usage text, one line for each option. */
+    /** Returns the usage text, with one line per option. */
     public static String text() {
         var text =
                 new StringBuilder("Usage: aplomb proxy [-f FILE|DIR]... [options] [-- FILE...]\n");
@@ -27,7 +27,7 @@ public final class ProxyUsage {
         return text.toString();
     }
 
-    /** The names of the options, for the shell's completion. */
+    /** Returns the option names for shell completion. */
     public static List<String> optionNames() {
         List<String> names = new ArrayList<>();
         for (HaproxyOption option : HaproxyOption.values()) {
@@ -43,7 +43,7 @@ public final class ProxyUsage {
                         + version
                         + ", speaks the configuration language of HAProxy 2.6 to 3.x");
         if (full) {
-            // Scripts pick these lines by their first words, and expect them in this order.
+            // Scripts match these lines by their prefix and expect this order.
             lines.add(
                     "HAProxy version 2.6.12 is the one whose behaviour it follows; conditions compare with "
                             + ReadOptions.LANGUAGE_VERSION);

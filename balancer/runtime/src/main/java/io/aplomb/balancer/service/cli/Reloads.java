@@ -10,10 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The reloads of a running proxy, whoever asks for them, one at a time: told on the terminal, to
- * the log, to systemd, and on the master socket.
- */
+/** Serializes the reloads of a running proxy and reports each to the terminal, the log, systemd and the master socket. Thread-safe. */
 final class Reloads implements MasterControl {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
     private static final long NS_PER_S = 1_000_000_000;
@@ -27,10 +24,7 @@ final class Reloads implements MasterControl {
     private final AtomicInteger refused = new AtomicInteger();
     private volatile Outcome last;
 
-    /**
-     * @param systemd where systemd started it as {@code -Ws}
-     * @param start what was said of the configuration at the start
-     */
+    /** @param systemd present if the proxy was started with {@code -Ws} @param start the notices from startup */
     Reloads(
             Running running,
             Terminal terminal,
@@ -42,12 +36,12 @@ final class Reloads implements MasterControl {
         this.last = new Outcome(true, Notice.lines(start));
     }
 
-    /** Everything is open and served. */
+    /** Notifies systemd that the proxy is serving. */
     void ready() {
         systemd.ifPresent(notifier -> notifier.ready("Ready."));
     }
 
-    /** It ends, at once or softly. */
+    /** Notifies systemd that a hard or soft stop has started. */
     void stopping() {
         systemd.ifPresent(notifier -> notifier.stopping("Stopping."));
     }

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A {@link Setup} on its way to another process, as far as the loading depends on it. */
+/** Converts a {@link Setup} to and from command-line arguments for another process. Covers only the settings that affect loading. */
 public final class SetupWords {
 
     private SetupWords() {}
 
-    /** Options of HAProxy's command line. */
+    /** Returns the equivalent HAProxy options. */
     public static List<String> of(Setup setup) {
         List<String> words = new ArrayList<>(List.of("-C", setup.directory().toString()));
         setup.maxConnections().ifPresent(limit -> words.addAll(List.of("-n", "" + limit)));
@@ -27,7 +27,7 @@ public final class SetupWords {
         return words;
     }
 
-    /** The way back; no file is looked at. */
+    /** Parses those options without accessing any file. */
     public static Setup read(List<String> words, Map<String, String> environment)
             throws IOException {
         try {

@@ -5,13 +5,7 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
 import java.io.PrintStream;
 import java.util.List;
 
-/**
- * What {@code aplomb proxy} says, in HAProxy's form: {@code [ALERT] (1234) : config : text} on
- * standard error.
- *
- * <p>As HAProxy does it, a run without any warning or alert prints no notice either, and the first
- * line of complaint comes after two lines that name the program.
- */
+/** Prints the messages of {@code aplomb proxy} in HAProxy's format, {@code [ALERT] (1234) : config : text}, on standard error. <p>As in HAProxy, the first warning or alert is preceded by a notice that identifies the program. */
 final class Terminal {
     private final PrintStream out;
     private final PrintStream err;
@@ -26,17 +20,17 @@ final class Terminal {
         this.version = version;
     }
 
-    /** From here on nothing is said but alerts. */
+    /** Enables or disables quiet mode, in which only alerts are printed. */
     void quiet(boolean quieten) {
         this.quiet = quieten;
     }
 
-    /** Whether advice is printed from here on. */
+    /** Enables or disables the printing of advice. */
     void advise(boolean wanted) {
         this.advising = wanted;
     }
 
-    /** A line on standard output, in quiet mode too when {@code always}. */
+    /** Prints a line on standard output; in quiet mode only if {@code always} is set. */
     void say(String line, boolean always) {
         if (always || !quiet) {
             out.println(line);
@@ -54,7 +48,7 @@ final class Terminal {
         return (notice.severity() == Severity.NOTICE ? "" : "config : ") + notice.text();
     }
 
-    /** What {@link #notices} prints of one, without the last line end. */
+    /** Formats a notice as {@link #notices} prints it, without the final line terminator. */
     static String form(Notice notice) {
         return form(notice.severity(), context(notice));
     }
@@ -67,7 +61,7 @@ final class Terminal {
         print(Severity.WARNING, text);
     }
 
-    /** A line on standard error as it is. */
+    /** Prints a line on standard error unchanged. */
     void raw(String line) {
         err.println(line);
         err.flush();
@@ -88,10 +82,10 @@ final class Terminal {
         raw(form(severity, text));
     }
 
-    /** A message as HAProxy writes it, without the last line end. */
+    /** Formats a message as HAProxy does, without the final line terminator. */
     private static String form(Severity severity, String text) {
         String tag = "[" + severity + "]";
-        // HAProxy shows further lines of one message behind a bar.
+        // HAProxy prefixes continuation lines with a vertical bar.
         String body = text.stripTrailing().replace("\n", "\n   | ");
         return "%-10s (%d) : %s".formatted(tag, ProcessHandle.current().pid(), body);
     }

@@ -1,7 +1,4 @@
-/**
- * {@code aplomb proxy}: HAProxy's command line, and the life of the proxy process around the
- * engine.
- */
+/** {@code aplomb proxy}: HAProxy's command line and the lifecycle of the proxy process. */
 @NullMarked
 package io.aplomb.balancer.service.cli;
 

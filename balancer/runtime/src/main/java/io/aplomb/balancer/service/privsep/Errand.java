@@ -1,37 +1,27 @@
 package io.aplomb.balancer.service.privsep;
 
-/**
- * What proxy and porter say to each other. The proxy writes a line into a pipe. The answer comes in
- * packets, so that it has an end even if its writer dies: the first octet of each tells its kind,
- * and whatever else the Java machine or the shell prints is a complaint.
- *
- * <p>The program on the disk may be a newer one than the proxy that asks: when a form changes, so
- * must the word that asks for it.
- */
+/** The protocol between the proxy and its privileged process. The proxy writes a request line to a pipe. The response consists of packets, so that it is delimited even if its writer dies. The first byte of a packet gives its type; any other output of the JVM or the shell is treated as an error message. <p>The program on disk may be newer than the running proxy, so any format change requires a new request name. */
 final class Errand {
 
-    /** Answered by a {@link io.aplomb.balancer.tls.Handout}. */
+    /** Requests the files. The response is a {@link io.aplomb.balancer.tls.Handout}. */
     static final String FILES = "files";
 
-    /**
-     * The names of bind lines follow. Answered, for each that the configuration has, by {@link
-     * #SOCKET} or by a line of {@link #DATA} that says why not.
-     */
+    /** Requests sockets for the bind lines named after it. For each line in the configuration, the response has a {@link #SOCKET} packet, or an error line in {@link #DATA} packets. */
     static final String SOCKETS = "sockets";
 
-    /** A piece of the answer. */
+    /** Packet type: a chunk of the response. */
     static final byte DATA = 1;
 
-    /** The name of a bind line, with one descriptor. */
+    /** Packet type: the name of a bind line, with one file descriptor. */
     static final byte SOCKET = 2;
 
-    /** From the shell: the exit status in digits. */
+    /** Packet type: the exit status in digits, sent by the shell. */
     static final byte END = 3;
 
-    /** Well within a socket's usual buffer, which a packet has to fit. */
+    /** A packet must fit the socket buffer; this is well below the default size. */
     static final int PACKET_BYTES = 32 * 1024;
 
-    /** After so long the reader gives up: on a dead file server, or a proxy that does not read. */
+    /** The worker gives up after this time, for example on a dead file server or a proxy that does not read. */
     static final int LIMIT_S = 30;
 
     private Errand() {}

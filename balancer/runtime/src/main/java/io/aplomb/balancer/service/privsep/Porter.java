@@ -30,27 +30,17 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The proxy's side of a shell that stays root. For each line that it reads, the shell runs a
- * command that was fixed while the proxy was root itself, see {@link PorterRun}; it ends with its
- * input, so with the proxy. Any thread but an event loop's.
- */
+/** The proxy's client for its privileged process, a shell that remains root. For each request line, the shell runs a worker command that was fixed while the proxy was still root; see {@link PorterRun}. The shell exits when its input closes, and thus with the proxy. Thread-safe, but must not be called on an event loop. */
 public final class Porter implements Renewal.Source {
 
-    /**
-     * The line is only ever one argument. The shell lets go of the proxy's terminal, and outlasts
-     * signals that are sent to all of a service.
-     */
+    /** The request line is always passed as a single argument. The shell detaches from the proxy's terminal and ignores signals sent to the whole service. */
     private static final String SCRIPT =
             """
             exec 2>&1; trap '' HUP INT USR1 USR2; unset errand; \
             while read -r errand; do "$@" "$errand" </dev/null; printf '\\003%s' $?; done\
             """;
 
-    /**
-     * Those of the launcher that the start-up cache depends on, and those for a short life. Not the
-     * proxy's own, which may open ports or write files.
-     */
+    /** The launcher's options that the AOT cache depends on, plus options for a short-lived JVM. The proxy's own options are excluded, since they may open ports or write files. */
     private static final List<String> JAVA_OPTIONS =
             List.of(
                     "--enable-native-access=ALL-UNNAMED",
@@ -60,33 +50,30 @@ public final class Porter implements Renewal.Source {
                     "-XX:TieredStopAtLevel=1",
                     "-Xms16m",
                     "-Xlog:disable",
-                    // No files of known names in /tmp or the working directory.
+                    // Create no files with predictable names in /tmp or the working directory.
                     "-XX:-UsePerfData",
                     "-XX:+DisableAttachMechanism",
                     "-XX:+SuppressFatalErrorMessage",
                     "-XX:-CreateCoredumpOnCrash");
 
-    /** Where the reader unpacks Netty's libraries, to load them by their names. */
+    /** The directory into which the worker unpacks Netty's native libraries, which it loads by path. */
     private static final Path SCRATCH = Path.of("/tmp");
 
-    /**
-     * Variables that are the proxy's options too, or lead to code that nobody has checked. The
-     * others stay, as the configuration may name them.
-     */
+    /** Variables that are removed because they add JVM options or load unverified code. The others are kept, since the configuration may refer to them. */
     private static final Pattern STEERING =
             Pattern.compile(
                     "(JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|LD_(PRELOAD|LIBRARY_PATH|AUDIT))=");
 
-    /** All ports that need root; their names fit a pipe and an argument. */
+    /** Covers all privileged ports, and keeps the names within the size limits of a pipe and an argument. */
     private static final int MAX_ADDRESSES = 1024;
 
-    /** The reader ends itself before. */
+    /** Longer than the worker's own timeout. */
     private static final int PATIENCE_S = Errand.LIMIT_S + 10;
 
     private final int requests;
     private final int answers;
 
-    /** Whether the end of an errand is still to come, as after patience has run out. */
+    /** Whether the response to an earlier request is still incomplete, as after a timeout. */
     private boolean unfinished;
 
     private Porter(int requests, int answers) {
@@ -94,20 +81,14 @@ public final class Porter implements Renewal.Source {
         this.answers = answers;
     }
 
-    /**
-     * While this process is root. Does not wait for anything.
-     *
-     * @param user who this process is about to be
-     * @param main the class whose {@code main} calls {@link PorterRun}
-     * @param words for it, before the errand
-     * @throws IOException also where that user could change what root would run
-     */
+    /** Starts the privileged process without waiting for it. Must be called while this process is root. @param user the user that this process is about to switch to @param main the class whose {@code main} calls {@link PorterRun} @param words its arguments, which precede the request @throws IOException also if that user could modify what root would run */
     public static Porter start(int user, Class<?> main, List<String> words) throws IOException {
         if (!Processes.canSpawnAlone()) {
-            // It would hold listening sockets that a reload closes, and their clients would hang.
+            // Otherwise the child would inherit listening sockets that a reload closes, and their
+            // clients would hang.
             throw new IOException("that needs glibc 2.34");
         }
-        List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "aplomb-porter"));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "aplomb-privileged"));
         command.addAll(java(new Custody(user)));
         command.add(main.getName());
         command.addAll(words);
@@ -168,11 +149,7 @@ public final class Porter implements Renewal.Source {
                 new DataInputStream(new ByteArrayInputStream(answer.data.toByteArray())));
     }
 
-    /**
-     * Sockets for as many of these lines as root finds in the configuration and can bind.
-     *
-     * @param remarks hears why others have none
-     */
+    /** Returns sockets for those bind lines that the privileged process finds in the configuration and can bind. @param remarks receives the reasons for the others */
     public InheritedSockets sockets(List<Bind> wanted, Consumer<String> remarks) {
         List<String> names =
                 wanted.stream()
@@ -193,10 +170,10 @@ public final class Porter implements Renewal.Source {
         return InheritedSockets.bound(answer.sockets);
     }
 
-    /** On a thread of its own: a virtual one would keep its carrier from the health checks. */
+    /** Runs the request on a platform thread; a virtual thread would pin its carrier, which the health checks need. */
     private Answer ask(String errand) {
         return CompletableFuture.supplyAsync(
-                        () -> exchange(errand), Thread.ofPlatform().daemon().name("porter")::start)
+                        () -> exchange(errand), Thread.ofPlatform().daemon().name("privileged-call")::start)
                 .join();
     }
 
@@ -222,12 +199,12 @@ public final class Porter implements Renewal.Source {
         }
     }
 
-    /** Reads to the end of the errand that is under way, if one is. */
+    /** Reads the rest of the pending response, if there is one. */
     private Answer finish(Answer answer, Poller poller, long deadlineNs) throws IOException {
         while (unfinished) {
             long leftNs = deadlineNs - System.nanoTime();
             if (leftNs <= 0) {
-                throw new IOException("the porter does not answer in " + PATIENCE_S + " s");
+                throw new IOException("the privileged process does not answer in " + PATIENCE_S + " s");
             }
             if (!poller.await(List.of(answers), leftNs).isEmpty()) {
                 unfinished = answer.receive(answers);
@@ -237,17 +214,17 @@ public final class Porter implements Renewal.Source {
     }
 
     private static IOException gone() {
-        return new IOException("the porter has ended; a restart brings a new one");
+        return new IOException("the privileged process has exited; a restart starts a new one");
     }
 
-    /** What has come of one errand. */
+    /** The response to one request. */
     private static final class Answer {
         private final ByteArrayOutputStream data = new ByteArrayOutputStream();
         private final Map<String, List<Integer>> sockets = new HashMap<>();
         private final StringBuilder complaints = new StringBuilder();
         private @Nullable String failure;
 
-        /** Takes one packet; whether more will follow. */
+        /** Reads one packet. Returns whether more will follow. */
         boolean receive(int socket) throws IOException {
             List<Integer> descriptors = new ArrayList<>();
             byte[] packet = DescriptorPassing.receive(socket, Errand.PACKET_BYTES, descriptors);
@@ -268,7 +245,7 @@ public final class Porter implements Renewal.Source {
         private void end(String status) {
             String said = complaints.toString().strip();
             if (!status.equals("0")) {
-                failure = said.isEmpty() ? "the porter's reader ended with " + status : said;
+                failure = said.isEmpty() ? "the privileged worker exited with " + status : said;
             }
         }
 

@@ -26,16 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * One errand of the {@link Porter}, as root, in a process that ends with it. The configuration
- * decides what is handed out; the errand, which a proxy in other hands may have written, only
- * chooses among that.
- *
- * @param custody of the proxy's user
- * @param loops of the proxy
- * @param names of the configuration's files and folders
- * @param configuration loads them; empty if they have errors
- */
+/** Handles one request of the {@link Porter}, as root, in a short-lived process. The configuration determines what may be returned; the request, which a compromised proxy may have written, only selects from that. @param custody checks that the proxy's user cannot alter a path @param loops the number of the proxy's event loops @param names the configuration's files and directories @param configuration loads them; empty if they have errors */
 public record PorterRun(
         Custody custody,
         int loops,
@@ -44,14 +35,10 @@ public record PorterRun(
 
     private static final int STANDARD_OUTPUT = 1;
 
-    /** As timeout(1) has it. */
+    /** The exit status that timeout(1) uses. */
     private static final int TIMED_OUT = 124;
 
-    /**
-     * Answers on standard output.
-     *
-     * @throws IOException with the reason why nothing is handed out
-     */
+    /** Writes the response to standard output. @throws IOException with the reason, if the request is refused */
     public void run(String errand) throws IOException {
         CompletableFuture.delayedExecutor(Errand.LIMIT_S, TimeUnit.SECONDS, Runnable::run)
                 .execute(() -> Runtime.getRuntime().halt(TIMED_OUT));
@@ -64,7 +51,7 @@ public record PorterRun(
         }
     }
 
-    /** With a part of it left out, the rest could mean something else. */
+    /** Verifies that every configuration file is trusted. Omitting one could change the meaning of the rest. */
     private void checkConfiguration() throws IOException {
         List<Path> files = new ArrayList<>();
         var _ = FileSurvey.of(custody, () -> names.forEach(name -> files.addAll(filesOf(name))));
@@ -97,7 +84,7 @@ public record PorterRun(
                         custody,
                         () -> configuration.get().map(PorterRun::binds).ifPresent(binds::addAll));
         if (binds.isEmpty()) {
-            throw new IOException("the configuration does not load without what is withheld");
+            throw new IOException("the configuration does not load without the withheld files");
         }
         for (Bind bind : binds) {
             if (BoundSockets.suits(bind) && wanted.remove(BoundSockets.name(bind))) {

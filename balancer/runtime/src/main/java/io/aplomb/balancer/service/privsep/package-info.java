@@ -1,6 +1,4 @@
-/**
- * What stays root beside a proxy with a {@code user}, and how the proxy asks it: docs/process.md.
- */
+/** Privilege separation: the process that remains root beside a proxy with a {@code user} setting, and the proxy's client for it. See docs/process.md. */
 @NullMarked
 package io.aplomb.balancer.service.privsep;
 

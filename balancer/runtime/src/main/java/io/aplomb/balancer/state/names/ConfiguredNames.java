@@ -7,11 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prepared forms of the names a configuration uses, each prepared once. Field names go out in lower
- * case, as HAProxy writes them. Only names of the configuration come here, so that the maps stay as
- * small as it is. Any thread.
- */
+/** Cache of the parsed field and variable names of a configuration. Field names are lower-cased, as HAProxy sends them. Only configured names may be passed in, which bounds the cache. Thread-safe. */
 public final class ConfiguredNames {
 
     private static final Map<String, FieldName> FIELDS = new ConcurrentHashMap<>();
@@ -19,11 +15,7 @@ public final class ConfiguredNames {
 
     private ConfiguredNames() {}
 
-    /**
-     * The field name, in lower case.
-     *
-     * @throws IllegalArgumentException if it is not a token
-     */
+    /** Returns the field name in lower case. @throws IllegalArgumentException if the name is not a token */
     public static FieldName field(String name) {
         FieldName known = FIELDS.get(name);
         return known != null
@@ -31,7 +23,7 @@ public final class ConfiguredNames {
                 : FIELDS.computeIfAbsent(name, text -> FieldName.of(text.toLowerCase(Locale.ROOT)));
     }
 
-    /** The variable name, or null when it is not one. */
+    /** Returns the parsed variable name, or null if it is invalid. */
     public static @Nullable VariableName variable(String name) {
         VariableName known = VARIABLES.get(name);
         if (known != null) {

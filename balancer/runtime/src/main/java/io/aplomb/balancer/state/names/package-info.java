@@ -1,4 +1,4 @@
-/** The names a configuration uses, prepared once for the data path. */
+/** Names from the configuration, parsed once for use on the data path. */
 @NullMarked
 package io.aplomb.balancer.state.names;
 

@@ -30,19 +30,19 @@ import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
 
-/** One conversation with an authority, from the account to the certificate. Blocks its thread. */
+/** One ACME order (RFC 8555), from looking up the account to downloading the certificate. Blocks the calling thread. */
 final class CertificateOrder {
 
-    /** For each of the authority's steps. */
+    /** Maximum wait for each step that the certificate authority performs. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    /** An order that waits holds up those of other certificates. */
+    /** Longest {@code Retry-After} that is honoured, because a waiting order delays the orders of other certificates. */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-    /** acme4j signs the certificate of a challenge with RSA only. */
+    /** Size of the RSA key for TLS-ALPN-01; acme4j signs challenge certificates only with RSA. */
     private static final int CHALLENGE_KEY_BITS = 2_048;
 
     private final AcmeCertificate wanted;
@@ -55,11 +55,7 @@ final class CertificateOrder {
         this.authority = wanted.authority();
     }
 
-    /**
-     * Returns the certificate, its chain and a new key as the text of a file.
-     *
-     * @throws AcmeException when the authority refuses or cannot be reached
-     */
+    /** Places the order and returns the certificate, its chain and a new private key as PEM text. @throws AcmeException if the authority rejects the order or is unreachable */
     String place()
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
         HttpClientSettings client = authority.client();
@@ -91,12 +87,7 @@ final class CertificateOrder {
         return PemText.of(order.getCertificate().getCertificateChain(), keys.getPrivate());
     }
 
-    /**
-     * Asks how far it is, often at first; where the authority says how long to wait, after that
-     * time.
-     *
-     * @return the wanted state, or the one it has when it fails or takes too long
-     */
+    /** Polls a resource with exponential backoff, or at the {@code Retry-After} time if the authority sends one. @return the expected status, or the current status on failure or timeout */
     private static Status await(PollableResource step, Status wanted)
             throws AcmeException, InterruptedException {
         Instant end = Instant.now().plus(PATIENCE);
@@ -138,13 +129,13 @@ final class CertificateOrder {
         if (authority.contact() != null) {
             builder.addEmail(authority.contact());
         }
-        // The authority knows an account by its key and returns the same one each time.
+        // The authority identifies an account by its key and returns the existing one.
         return builder.create(session);
     }
 
     private KeyPair accountKeys() throws IOException, GeneralSecurityException {
         Path file = Path.of(authority.accountKey());
-        synchronized (CertificateOrder.class) { // certificates of one section share the file
+        synchronized (CertificateOrder.class) { // Certificates of the same section share the file.
             if (!Files.exists(file)) {
                 SecretFile.write(file, PemText.of(newKeys(authority.keys()).getPrivate()));
             }
@@ -168,7 +159,7 @@ final class CertificateOrder {
         return generator.generateKeyPair();
     }
 
-    /** Has the authority find the token under the name's own address (RFC 8555 section 8.3). */
+    /** Completes an HTTP-01 challenge, in which the authority fetches a token from the domain (RFC 8555 section 8.3). */
     private void proveByHttp(Authorization name) throws AcmeException, InterruptedException {
         String domain = name.getIdentifier().getDomain();
         Http01Challenge challenge =
@@ -180,14 +171,12 @@ final class CertificateOrder {
         try {
             proofs.show(token, thumbprint);
         } catch (BadPatternException impossible) {
-            throw new AcmeException("the map takes no token: " + impossible.reason(), impossible);
+            throw new AcmeException("cannot add the token to the map: " + impossible.reason(), impossible);
         }
         validate(name, challenge);
     }
 
-    /**
-     * Has the authority find a certificate made for it on any TLS listener (RFC 8737 section 3).
-     */
+    /** Completes a TLS-ALPN-01 challenge by serving a validation certificate on every TLS listener (RFC 8737 section 3). */
     private void proveByTls(Authorization name)
             throws AcmeException, InterruptedException, IOException, GeneralSecurityException {
         String domain = name.getIdentifier().getDomain();

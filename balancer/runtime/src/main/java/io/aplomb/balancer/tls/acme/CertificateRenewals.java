@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the certificates of a configuration valid that authorities give out. Any thread. */
+/** Obtains and renews the ACME certificates of the active configuration. Thread-safe. */
 public final class CertificateRenewals implements AutoCloseable {
 
-    /** Authorities do not like to be asked for hundreds at once. */
+    /** Limit on concurrent orders, so that an authority does not receive hundreds at once. */
     private static final int MAX_ORDERS = 4;
 
     private static final String HEAD =
@@ -25,17 +25,12 @@ public final class CertificateRenewals implements AutoCloseable {
     private final Semaphore turns = new Semaphore(MAX_ORDERS);
     private volatile List<Renewal> renewals = List.of();
 
-    /** Nothing runs before {@link #use}. */
+    /** Creates an idle instance; renewals start with {@link #use}. */
     public CertificateRenewals(InstantSource clock) {
         this.clock = clock;
     }
 
-    /**
-     * Begins to ask for what is missing or ends soon. What the former configuration wanted too goes
-     * on undisturbed.
-     *
-     * @param contexts where new ones are put in use
-     */
+    /** Starts ordering the certificates that are missing or about to expire. Renewals that the previous configuration also required continue uninterrupted. @param contexts the TLS contexts in which new certificates are installed */
     public synchronized void use(List<AcmeCertificate> certificates, LoadedTlsContexts contexts) {
         List<Renewal> former = new ArrayList<>(renewals);
         List<Renewal> next = new ArrayList<>();
@@ -58,7 +53,7 @@ public final class CertificateRenewals implements AutoCloseable {
         return renewal;
     }
 
-    /** {@code acme status} of the runtime socket, in the form of HAProxy 3.2. */
+    /** Returns the output of {@code acme status} in the format of HAProxy 3.2. */
     public String status() {
         Instant now = clock.instant();
         StringBuilder out = new StringBuilder(HEAD);
@@ -92,7 +87,7 @@ public final class CertificateRenewals implements AutoCloseable {
                         shown.toSecondsPart());
     }
 
-    /** {@code acme renew FILE}. */
+    /** Runs {@code acme renew FILE} and returns the response. */
     public String renew(List<String> rest) {
         if (rest.isEmpty()) {
             return "'acme renew' expects a certificate name\n";
@@ -112,7 +107,7 @@ public final class CertificateRenewals implements AutoCloseable {
     }
 
     private static void stop(List<Renewal> unwanted) {
-        // A loop: a reference to the method would load acme4j where no authority is asked.
+        // Not a method reference, which would load acme4j even when ACME is not configured.
         for (Renewal renewal : unwanted) {
             renewal.stop();
         }

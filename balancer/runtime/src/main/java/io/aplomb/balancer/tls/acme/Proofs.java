@@ -12,10 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What the listeners show to an authority for one order, whichever configuration is in force. Any
- * thread.
- */
+/** Challenge responses that the listeners serve to the authority for one order. They survive configuration reloads. Thread-safe. */
 final class Proofs {
 
     private final Map<String, String> thumbprintsByToken = new HashMap<>();
@@ -28,20 +25,20 @@ final class Proofs {
         this.challenges = challenges;
     }
 
-    /** For HTTP-01. */
+    /** Publishes the response to an HTTP-01 challenge. */
     synchronized void show(String token, String thumbprint) throws BadPatternException {
         tokens.add(token, thumbprint);
         thumbprintsByToken.put(token, thumbprint);
     }
 
-    /** For TLS-ALPN-01. */
+    /** Publishes the validation certificate for a TLS-ALPN-01 challenge. */
     synchronized void show(String domain, X509Certificate proof, PrivateKey key)
             throws IOException, GeneralSecurityException {
         challenges.add(domain, proof, key);
         domains.add(domain);
     }
 
-    /** The authority has decided. */
+    /** Removes all published responses once validation has finished. */
     synchronized void withdraw() {
         thumbprintsByToken.keySet().forEach(tokens::remove);
         thumbprintsByToken.clear();
@@ -49,7 +46,7 @@ final class Proofs {
         domains.clear();
     }
 
-    /** Has another configuration show them too; false when its map takes no tokens. */
+    /** Publishes the responses in a new configuration as well. Returns false if its map rejects the tokens. */
     synchronized boolean moveTo(PatternSet newTokens, AlpnChallenges newChallenges) {
         try {
             for (Map.Entry<String, String> each : thumbprintsByToken.entrySet()) {

@@ -15,12 +15,12 @@ import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps one certificate valid, on a thread of its own. */
+/** Renews one certificate whenever it is due, on a dedicated virtual thread. */
 final class Renewal {
 
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
 
-    /** The longest wait in one go: a machine that slept, or whose clock was set, is noticed. */
+    /** Maximum duration of a single wait, so that a system suspend or a clock change is noticed. */
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
     private final Proofs proofs;
@@ -32,9 +32,7 @@ final class Renewal {
     private RenewalPlan plan;
     private boolean running;
 
-    /**
-     * @param turns how many may ask at a time
-     */
+    /** Creates a renewal that has not started yet. @param turns limits the number of concurrent orders */
     Renewal(
             AcmeCertificate certificate,
             LoadedTlsContexts contexts,
@@ -49,18 +47,11 @@ final class Renewal {
         this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
     }
 
-    /**
-     * What there is to tell.
-     *
-     * @param expires null when there is no certificate yet
-     */
+    /** Snapshot for {@code acme status}. @param expires null if there is no certificate yet */
     record State(
             AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
 
-    /**
-     * Goes on under another configuration, with its pause or its order under way, if that wants the
-     * same and has the same certificate now.
-     */
+    /** Moves this renewal to a new configuration if that requests the same certificate and has loaded the same one. The current backoff or order continues. Returns whether the renewal was moved. */
     synchronized boolean follow(AcmeCertificate wanted, LoadedTlsContexts newer) {
         boolean follows =
                 wanted.file().equals(certificate.file())
@@ -91,7 +82,7 @@ final class Renewal {
                 certificate, running, validity == null ? null : validity.until(), plan.due());
     }
 
-    /** Asks now, whatever the plan was. */
+    /** Orders a certificate immediately, regardless of the schedule. */
     synchronized void hurry() {
         plan = plan.hurried();
         notifyAll();
@@ -122,7 +113,7 @@ final class Renewal {
                 }
             }
         } catch (InterruptedException stopped) {
-            // The certificate is no longer wanted, or the program ends.
+            // The certificate is no longer configured, or the process is shutting down.
         }
     }
 

@@ -23,11 +23,7 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Gives the JDK's HTTP client, which takes no resolver, that of {@code httpclient.resolvers.*}: for
- * each host it is sent to a CONNECT proxy on the loopback address that leads to this host and
- * nowhere else. TLS stays end to end. Lives for one order.
- */
+/** Applies {@code httpclient.resolvers.*} to the JDK's HTTP client, which does not accept a custom resolver. For each host, the client is directed to a loopback CONNECT proxy that connects only to that host. TLS remains end to end. An instance serves one order. */
 final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResolvingTunnel.class);
@@ -36,10 +32,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
     private static final int MAX_HEAD_BYTES = 4_096;
     private static final int END_OF_HEAD = 0x0d0a0d0a;
 
-    /**
-     * acme4j leaves a connection open for each request; an order for a hundred names stays below
-     * this.
-     */
+    /** Tunnel limit. acme4j leaves one connection open per request; an order for a hundred names stays below it. */
     private static final int MAX_TUNNELS = 1_024;
 
     private final HttpClientSettings settings;
@@ -61,7 +54,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
         LOG.debug("no tunnel to {}", uri, failure);
     }
 
-    /** A virtual thread that is interrupted closes the socket it waits on. */
+    /** Closes all sockets: an interrupted virtual thread closes the socket on which it is blocked. */
     @Override
     public void close() {
         threads.shutdownNow();
@@ -85,7 +78,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
                 threads.execute(() -> serve(client, target));
             }
         } catch (IOException | InterruptedException | RejectedExecutionException closed) {
-            // The order is over.
+            // The order has finished.
         }
     }
 
@@ -110,7 +103,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
         for (int count = 0; lastFour != END_OF_HEAD; count++) {
             int octet = in.read();
             if (octet < 0 || count == MAX_HEAD_BYTES) {
-                throw new IOException("no request for a tunnel");
+                throw new IOException("incomplete or oversized CONNECT request");
             }
             lastFour = lastFour << Byte.SIZE | octet;
         }
@@ -120,7 +113,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
         try (to) {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException ended) {
-            // The HTTP client reports it if it still waits for something.
+            // The HTTP client reports the failure if it is still waiting for a response.
         }
     }
 }

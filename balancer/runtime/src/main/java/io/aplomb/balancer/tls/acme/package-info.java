@@ -1,7 +1,4 @@
-/**
- * Certificates from an authority that gives them out by itself (RFC 8555): asked for when there is
- * none, renewed long before the end. The protocol is acme4j's; when to ask is decided here.
- */
+/** Automatic certificate issuance through ACME (RFC 8555). A certificate is ordered when it is missing and renewed well before it expires. The acme4j library implements the protocol; this package does the scheduling. */
 @NullMarked
 package io.aplomb.balancer.tls.acme;
 

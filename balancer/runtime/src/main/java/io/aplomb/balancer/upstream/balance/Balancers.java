@@ -2,101 +2,89 @@ package io.aplomb.balancer.upstream.balance;
 
 import java.util.function.Function;
 
-/** Makes the algorithms, one method a {@code balance} keyword; each call gives a new instance. */
+/** Factory for the algorithms, with one method per {@code balance} keyword. Each call returns a new instance. */
 public final class Balancers {
 
     /** {@code random} without an argument draws two servers. */
     public static final int DEFAULT_DRAWS = 2;
 
-    /** Time after which {@code lblc} and {@code lblcr} forget an unused key: one day, as IPVS. */
+    /** Time after which {@code lblc} and {@code lblcr} expire an unused key: one day, as in IPVS. */
     public static final long DEFAULT_LOCALITY_EXPIRE_MS = 24L * 60 * 60 * 1000;
 
     private Balancers() {}
 
-    /** {@code roundrobin}. */
+    /** Creates the {@code roundrobin} algorithm. */
     public static <C extends Candidate> Balancer<C> roundRobin() {
         return new DeadlineRoundRobinBalancer<>();
     }
 
-    /** {@code smooth-rr}. */
+    /** Creates the {@code smooth-rr} algorithm. */
     public static <C extends Candidate> Balancer<C> smoothRoundRobin() {
         return new RoundRobinBalancer<>();
     }
 
-    /** {@code static-rr}. */
+    /** Creates the {@code static-rr} algorithm. */
     public static <C extends Candidate> Balancer<C> staticRoundRobin() {
         return new StaticRoundRobinBalancer<>();
     }
 
-    /** {@code leastconn}. */
+    /** Creates the {@code leastconn} algorithm. */
     public static <C extends Candidate> Balancer<C> leastConnections() {
         return new LeastLoadBalancer<>(LeastLoadBalancer.Rule.LEAST_CONNECTIONS);
     }
 
-    /** {@code sed}, the shortest expected delay of IPVS. */
+    /** Creates {@code sed}, the shortest expected delay algorithm of IPVS. */
     public static <C extends Candidate> Balancer<C> shortestExpectedDelay() {
         return new LeastLoadBalancer<>(LeastLoadBalancer.Rule.SHORTEST_EXPECTED_DELAY);
     }
 
-    /** {@code nq}, the never queue of IPVS. */
+    /** Creates {@code nq}, the never queue algorithm of IPVS. */
     public static <C extends Candidate> Balancer<C> neverQueue() {
         return new LeastLoadBalancer<>(LeastLoadBalancer.Rule.NEVER_QUEUE);
     }
 
-    /** {@code least-time}, by the response times that the owner measures. */
+    /** Creates {@code least-time}, based on the response times that the owner measures. */
     public static <C extends Candidate> Balancer<C> leastTime(Function<C, MovingAverage> times) {
         return new LeastTimeBalancer<>(times);
     }
 
-    /** {@code load-header}, by the loads in percent that the owner reads from responses. */
+    /** Creates {@code load-header}, based on the load percentages that the owner reads from responses. */
     public static <C extends Candidate> Balancer<C> reportedLoad(Function<C, MovingAverage> loads) {
         return new ReportedLoadBalancer<>(loads);
     }
 
-    /** {@code first}. */
+    /** Creates the {@code first} algorithm. */
     public static <C extends Candidate> Balancer<C> first() {
         return new FirstBalancer<>();
     }
 
-    /**
-     * {@code source}, {@code destination}, {@code uri}, {@code url_param}, {@code hdr}, {@code
-     * rdp-cookie}, {@code hash} with {@code hash-type map-based}; the caller sets the key of each
-     * selection ({@link BalanceKeys}).
-     */
+    /** Creates the {@code hash-type map-based} algorithm for {@code source}, {@code destination}, {@code uri}, {@code url_param}, {@code hdr}, {@code rdp-cookie} and {@code hash}. The caller sets the key of each selection (see {@link BalanceKeys}). */
     public static <C extends Candidate> Balancer<C> mapHash(KeyHash keyHash) {
         return new MapHashBalancer<>(keyHash);
     }
 
-    /**
-     * The same with {@code hash-type consistent}.
-     *
-     * @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound
-     */
+    /** Creates the {@code hash-type consistent} algorithm. @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound */
     public static <C extends Candidate> Balancer<C> consistentHash(
             KeyHash keyHash, int balanceFactorPercent) {
         return new ConsistentHashBalancer<>(keyHash, checkedFactor(balanceFactorPercent));
     }
 
-    /** {@code ip-hash}: nginx's; the caller sets the client's address as key. */
+    /** Creates nginx's {@code ip-hash} algorithm. The caller sets the client address as the key. */
     public static <C extends Candidate> Balancer<C> addressHash() {
         return new KeyPathBalancer<>(new ShareKeyPath.OfAddress());
     }
 
-    /** {@code hash-type memcached}: nginx's {@code hash KEY}. */
+    /** Creates {@code hash-type memcached}, which is nginx's {@code hash KEY}. */
     public static <C extends Candidate> Balancer<C> memcachedHash() {
         return new KeyPathBalancer<>(new ShareKeyPath.OfKey());
     }
 
-    /** {@code hash-type ketama}: nginx's {@code hash KEY consistent}. */
+    /** Creates {@code hash-type ketama}, which is nginx's {@code hash KEY consistent}. */
     public static <C extends Candidate> Balancer<C> ketamaHash() {
         return new KeyPathBalancer<>(new KetamaKeyPath());
     }
 
-    /**
-     * {@code random(draws)}.
-     *
-     * @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound
-     */
+    /** Creates the {@code random(draws)} algorithm. @param balanceFactorPercent {@code hash-balance-factor}: above 100, or 0 for no bound */
     public static <C extends Candidate> Balancer<C> random(int draws, int balanceFactorPercent) {
         if (draws < 1) {
             throw new IllegalArgumentException("random needs at least one draw, got " + draws);
@@ -104,12 +92,12 @@ public final class Balancers {
         return new RandomBalancer<>(draws, checkedFactor(balanceFactorPercent));
     }
 
-    /** {@code lblc}, locality-based least connection; keyed as the hash algorithms are. */
+    /** Creates {@code lblc}, locality-based least connection. It uses the same keys as the hash algorithms. */
     public static <C extends Candidate> Balancer<C> locality(long expireAfterMs) {
         return new LocalityBalancer<>(false, expireAfterMs);
     }
 
-    /** {@code lblcr}, locality-based least connection with replication. */
+    /** Creates {@code lblcr}, locality-based least connection with replication. */
     public static <C extends Candidate> Balancer<C> replicatedLocality(long expireAfterMs) {
         return new LocalityBalancer<>(true, expireAfterMs);
     }

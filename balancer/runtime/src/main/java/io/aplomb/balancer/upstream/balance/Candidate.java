@@ -1,53 +1,41 @@
 package io.aplomb.balancer.upstream.balance;
 
-/**
- * What a balancing algorithm may read of a server.
- *
- * <p>Load figures are read at each choice; {@link #id}, {@link #effectiveWeight} and {@link
- * #usable} are read in {@link Balancer#update} only, so the owner calls {@code update} when one
- * changes.
- */
+/** The view of a server that a balancing algorithm has. <p>Load metrics are read on every selection. {@link #id}, {@link #effectiveWeight} and {@link #usable} are read only in {@link Balancer#update}, so the owner must call {@code update} when one of them changes. */
 public interface Candidate {
 
     /** Effective weight of one unit of configured weight at full throttle. */
     int WEIGHT_SCALE = 16;
 
-    /** Largest {@code weight} a configuration may state (HAProxy manual, server keyword weight). */
+    /** Largest configurable {@code weight} (HAProxy manual, server keyword weight). */
     int MAX_WEIGHT = 256;
 
-    /** Largest effective weight, and the number of hash ring places reserved to one server. */
+    /** Largest effective weight, and the number of hash ring positions reserved for each server. */
     int MAX_EFFECTIVE_WEIGHT = MAX_WEIGHT * WEIGHT_SCALE;
 
-    /** The {@code id} of the server in its backend, 1 and up; unique among the candidates. */
+    /** Returns the server's {@code id} in its backend, starting at 1 and unique among the candidates. */
     int id();
 
-    /**
-     * Configured weight times {@link #WEIGHT_SCALE}, lowered while the server warms up, 0 to {@link
-     * #MAX_EFFECTIVE_WEIGHT}. At 0 the server receives no new client.
-     */
+    /** Returns the configured weight times {@link #WEIGHT_SCALE}, reduced during slow start. Ranges from 0, at which the server receives no new clients, to {@link #MAX_EFFECTIVE_WEIGHT}. */
     int effectiveWeight();
 
-    /** True if up (or going down), not in maintenance, not drained. */
+    /** Returns whether the server is up (or going down), and neither in maintenance nor draining. */
     boolean usable();
 
-    /** Requests or connections in progress on the server plus those waiting in its own queue. */
+    /** Returns the number of requests or connections in progress plus those in the server's own queue. */
     int activeConnections();
 
-    /**
-     * True if the server has a limit and it is reached, or requests already wait in its queue.
-     * Algorithms without a key pass over such a server, so that the request waits for any server.
-     */
+    /** Returns whether the server has reached its connection limit or has queued requests. Algorithms without a key skip such a server, so that the request waits for any server. */
     boolean saturated();
 
-    /** True if it is saturated and its own queue has the length of {@code maxqueue}, if any. */
+    /** Returns whether the server is saturated and its queue has reached {@code maxqueue}, if that is set. */
     default boolean queueFull() {
         return saturated();
     }
 
-    /** The name of the server in its backend. */
+    /** Returns the server's name in its backend. */
     String name();
 
-    /** First place of this server on the hash ring ({@code hash-key id}). */
+    /** Returns the server's first position on the hash ring ({@code hash-key id}). */
     default int hashKey() {
         return id() * MAX_EFFECTIVE_WEIGHT;
     }

@@ -3,10 +3,7 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code hash-type consistent}: a server that goes takes only its own keys along, one that comes
- * gets about its share of all keys.
- */
+/** Balancer for {@code hash-type consistent}. Removing a server remaps only its own keys; an added server takes over roughly its share of all keys. */
 final class ConsistentHashBalancer<C extends Candidate> implements Balancer<C> {
 
     private final KeyHash keyHash;

@@ -8,33 +8,26 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code roundrobin} in HAProxy's order: earliest deadline first, in rounds of as many choices as
- * the weights add up to. A server is due every sum / weight choices; when none is due, the heaviest
- * that has not had a turn in this round begins (3/1 gives a a a b).
- *
- * <p>A server that is full or avoided loses its turn. A change moves only the deadline of the
- * server it concerns: beginning the round anew would starve light servers.
- */
+/** Balancer for {@code roundrobin} in HAProxy's order: earliest deadline first, in rounds whose length is the sum of the weights. A server is due every sum / weight selections. If none is due, the heaviest server without a turn in this round goes next (weights 3/1 give a a a b). <p>A saturated or avoided server loses its turn. A change moves only the affected server's deadline, because restarting the round would starve light servers. */
 final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
-    /** Those with a deadline in this round. */
+    /** Servers with a deadline in this round. */
     private final PriorityQueue<Turn> begun = new PriorityQueue<>(Turn::byDeadline);
 
-    /** Those that have had no turn in this round yet. */
+    /** Servers that have not had a turn in this round yet. */
     private PriorityQueue<Turn> waiting = new PriorityQueue<>(Turn::byWeight);
 
-    /** Those that have had their last. */
+    /** Servers that have had their last turn in this round. */
     private PriorityQueue<Turn> finished = new PriorityQueue<>(Turn::byWeight);
 
-    /** Empty between choices. */
+    /** Servers skipped during the current selection; otherwise empty. */
     private final Deque<Turn> passedOver = new ArrayDeque<>();
 
     private Map<C, Turn> turns = Map.of();
     private long totalWeight;
     private long roundLength;
 
-    /** Turns since the round began: the clock of the deadlines. */
+    /** Number of turns since the round started, which is the clock for the deadlines. */
     private long position;
 
     private long arrivals;
@@ -42,16 +35,16 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
     private final class Turn {
         final C candidate;
 
-        /** 0 while it takes no part. */
+        /** 0 while the server is excluded. */
         int weight;
 
         long due;
         long formerDue;
 
-        /** What the division by its weight has left over so far. */
+        /** Accumulated remainder of the divisions by the weight. */
         long remainder;
 
-        /** Among equals the one that joined its queue first goes first. */
+        /** Tie breaker: the server that joined its queue first goes first. */
         long arrival;
 
         Turn(C candidate) {
@@ -171,7 +164,7 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
         position = 0;
     }
 
-    /** Null when the round ends first. */
+    /** Returns the next server that is neither saturated nor avoided, or null if the round ends first. */
     private @Nullable Turn nextWithRoom(Selection selection) {
         for (Turn turn = next(); turn != null; turn = next()) {
             turn.spend();

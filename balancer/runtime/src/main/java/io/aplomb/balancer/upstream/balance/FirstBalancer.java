@@ -3,7 +3,7 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code first}: the server of lowest id that has a free slot; weights only matter at 0. */
+/** Balancer for {@code first}, which selects the server with the lowest id that has a free slot. Weights matter only if they are 0. */
 final class FirstBalancer<C extends Candidate> implements Balancer<C> {
 
     private List<Usable.Entry<C>> entries = List.of();

@@ -2,13 +2,7 @@ package io.aplomb.balancer.upstream.balance;
 
 import java.nio.ByteBuffer;
 
-/**
- * The 32-bit hash functions of {@code hash-type}, bit for bit those of HAProxy, so that both send a
- * key to the same server.
- *
- * <p>Sources: sdbm (public domain ndbm), djb2 (D. J. Bernstein), CRC-32 of IEEE 802.3, and the
- * avalanche step is B. Jenkins's integer hash (burtleburtle.net/bob/hash/integer.html).
- */
+/** The 32-bit hash functions of {@code hash-type}. They match HAProxy bit for bit, so both send a key to the same server. <p>Sources: sdbm (public domain ndbm), djb2 (D. J. Bernstein), CRC-32 of IEEE 802.3, and for the avalanche step B. Jenkins's integer hash (burtleburtle.net/bob/hash/integer.html). */
 public enum HashFunction {
     SDBM {
         @Override
@@ -30,7 +24,7 @@ public enum HashFunction {
             return hash;
         }
     },
-    /** Two words turned against each other by amounts that depend on the data. */
+    /** Mixes two 32-bit values with data-dependent rotations. */
     WT6 {
         @Override
         int hash(byte[] bytes, int offset, int length) {
@@ -58,7 +52,7 @@ public enum HashFunction {
             return (int) crc.getValue();
         }
     },
-    /** The key is itself the hash: its first four bytes, in network order. */
+    /** Uses the first four bytes of the key, in network order, as the hash. */
     NONE {
         @Override
         int hash(byte[] bytes, int offset, int length) {
@@ -71,7 +65,7 @@ public enum HashFunction {
     private static final int SDBM_FACTOR = (1 << 6) + (1 << 16) - 1;
     private static final int DJB2_START = 5381;
 
-    /** A factor near three quarters of the ring, by which HAProxy sets neighbours apart. */
+    /** Multiplier of about three quarters of the ring, which HAProxy uses to separate adjacent values. */
     private static final int RING_SPREAD = 0xc0000001;
 
     abstract int hash(byte[] bytes, int offset, int length);
@@ -87,7 +81,7 @@ public enum HashFunction {
         return mixed * RING_SPREAD;
     }
 
-    /** Folds an IPv4 or IPv6 address to 32 bits; {@code source} does not use the hash function. */
+    /** Folds an IPv4 or IPv6 address into 32 bits, since {@code source} does not use the hash function. */
     static int foldAddress(byte[] bytes, int offset, int length) {
         int hash = 0;
         for (int i = 0; i + Integer.BYTES <= length; i += Integer.BYTES) {

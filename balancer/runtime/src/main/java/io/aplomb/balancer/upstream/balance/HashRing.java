@@ -5,31 +5,19 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ring of consistent hashing: each server stands on it at as many places as its effective
- * weight, and a key belongs to the place nearest to its hash, before or after.
- *
- * <p>Place n of a server is the avalanche of its {@link Candidate#hashKey} plus n, as in HAProxy,
- * so a key goes to the same server with both. A change of weight adds or takes away the last places
- * only.
- *
- * <p><b>Bounded load</b> ({@code hash-balance-factor} f): the requests in progress plus this one,
- * times f percent, are shared out by weight; a server that has its share is passed over for the
- * next on the ring (V. Mirrokni, M. Thorup, M. Zadimoghaddam, "Consistent hashing with bounded
- * loads", 2016). Shares are cut from the running total so that they sum up exactly.
- */
+/** Consistent hash ring. Each server has as many points as its effective weight, and a key maps to the point nearest to its hash in either direction. <p>As in HAProxy, point n of a server is the avalanche of its {@link Candidate#hashKey} plus n, so both send a key to the same server. A weight change adds or removes only the last points. <p><b>Bounded load</b> ({@code hash-balance-factor} f): f percent of the requests in progress, including the new one, is divided among the servers by weight. A server that has reached its share is skipped in favour of the next on the ring (V. Mirrokni, M. Thorup, M. Zadimoghaddam, "Consistent hashing with bounded loads", 2016). Shares are computed from cumulative weights so that they add up exactly. */
 final class HashRing<C extends Candidate> {
 
     private final int balanceFactorPercent;
     private List<C> servers = List.of();
 
-    /** Whose requests are in progress; null for those on the ring. */
+    /** The servers whose requests count towards the total load; null means those on the ring. */
     private @Nullable List<C> loaded;
 
     private long[] places = {};
     private long[] weightUpTo = {};
 
-    /** The place last given to a request without a key; -1 for none. */
+    /** Index of the point last used for a request without a key, or -1. */
     private int cursor = -1;
 
     HashRing(int balanceFactorPercent) {
@@ -59,7 +47,7 @@ final class HashRing<C extends Candidate> {
         loaded = List.copyOf(all);
     }
 
-    /** Where a place of the former ring is now, or the next one that is left; -1 for none. */
+    /** Returns the new index of a point of the previous ring, or of the next point that still exists, or -1. */
     private int survivor(long[] former, int from) {
         for (int step = 0; step < former.length && places.length > 0; step++) {
             int position = position(former[(from + step) % former.length]);
@@ -71,7 +59,7 @@ final class HashRing<C extends Candidate> {
         return -1;
     }
 
-    /** Packs position and server so that the natural order of longs is the order on the ring. */
+    /** Packs a position and a server index so that the natural order of longs is the ring order. */
     private static long place(int position, int server) {
         return ((long) (position ^ Integer.MIN_VALUE) << Integer.SIZE) | server;
     }
@@ -84,7 +72,7 @@ final class HashRing<C extends Candidate> {
         return servers.get((int) places[at]);
     }
 
-    /** The server a hash belongs to, or the next on the ring if that one is avoided or loaded. */
+    /** Returns the server for a hash, or the next on the ring if that one is avoided or over its share. */
     @Nullable C byHash(int hash, Selection selection) {
         int size = places.length;
         if (size == 0) {
@@ -131,7 +119,7 @@ final class HashRing<C extends Candidate> {
         return servers.get(index).activeConnections() < Math.max(1, share);
     }
 
-    /** The next server around the ring that has room, for requests without a key. */
+    /** Returns the next unsaturated server on the ring, for requests without a key. */
     @Nullable C inTurn(Selection selection) {
         int size = places.length;
         C avoided = null;

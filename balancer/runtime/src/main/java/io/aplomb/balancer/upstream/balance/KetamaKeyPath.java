@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/**
- * {@code hash KEY consistent}: positions are points on a ring, of which each server has 160 for
- * each unit of weight, as the Perl library Cache::Memcached::Fast places them.
- */
+/** Probe sequence for {@code hash KEY consistent}. Positions are points on a ring; each server has 160 per unit of weight, placed as in the Perl library Cache::Memcached::Fast. */
 final class KetamaKeyPath implements KeyPath {
 
     private static final int POINTS = 160;
@@ -36,7 +33,7 @@ final class KetamaKeyPath implements KeyPath {
         owners = ring.values().stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** The name, its port apart, and the point before. */
+    /** Computes a point from the host, the port and the previous point. */
     private static long point(String name, byte[] previous) {
         int colon = name.matches(".*:\\d+") ? name.lastIndexOf(':') : name.length();
         String port = colon < name.length() ? name.substring(colon + 1) : "";

@@ -1,13 +1,6 @@
 package io.aplomb.balancer.upstream.balance;
 
-/**
- * How a key becomes a 32-bit number: the function and modifier of {@code hash-type}.
- *
- * @param avalanche the result is mixed once more; HAProxy's default for {@code consistent} without
- *     a function is sdbm with avalanche
- * @param address the key is an IP address ({@code source}, {@code destination}), whose words are
- *     folded instead of going through the function
- */
+/** Mapping from a key to a 32-bit hash, defined by the function and modifier of {@code hash-type}. @param avalanche whether to mix the result again; HAProxy's default for {@code consistent} without a function is sdbm with avalanche @param address whether the key is an IP address ({@code source}, {@code destination}), which is folded instead of hashed */
 public record KeyHash(HashFunction function, boolean avalanche, boolean address) {
 
     int of(Selection selection) {

@@ -2,26 +2,22 @@ package io.aplomb.balancer.upstream.balance;
 
 import java.util.List;
 
-/** The way of a key from server to server. */
+/** The sequence of servers that a hash balancer tries for a key. */
 interface KeyPath {
 
-    /** Gives the servers their places; at least one. */
+    /** Assigns positions to the servers. The list must not be empty. */
     void place(List<? extends Candidate> servers);
 
-    /** Where a key begins, before its first step. */
+    /** Returns the position of a key before its first step. */
     long begin(Selection selection);
 
-    /**
-     * The next position.
-     *
-     * @param step 0 for the first
-     */
+    /** Returns the next position. @param step the step number, starting at 0 */
     long step(long position, int step, Selection selection);
 
-    /** The index of the server at a position. */
+    /** Returns the index of the server at a position. */
     int serverAt(long position);
 
-    /** The weight of a server as configured. */
+    /** Returns a server's weight in configuration units, at least 1. */
     static int weight(Candidate server) {
         return Math.max(1, server.effectiveWeight() / Candidate.WEIGHT_SCALE);
     }

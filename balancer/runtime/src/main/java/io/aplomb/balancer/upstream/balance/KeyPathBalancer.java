@@ -3,17 +3,10 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * nginx's {@code ip_hash} and {@code hash}: each key has a path through all servers of the group,
- * and gets the first on it that can take it. A server that is down keeps its keys, so that no
- * others move.
- *
- * <p>The numbers are nginx's own (ngx_http_upstream_ip_hash_module, ngx_http_upstream_hash_module),
- * or keys would land elsewhere than before a migration.
- */
+/** Balancer for nginx's {@code ip_hash} and {@code hash}. Each key has a probe sequence over all servers of the group and goes to the first available one. A server that is down keeps its positions, so other keys do not move. <p>The constants are nginx's (ngx_http_upstream_ip_hash_module, ngx_http_upstream_hash_module), so that keys map to the same servers after a migration. */
 final class KeyPathBalancer<C extends Candidate> implements Balancer<C> {
 
-    /** After so many steps nginx gives up on the key and takes servers in turn. */
+    /** Number of steps after which nginx falls back to round robin. */
     private static final int MAX_STEPS = 20;
 
     private final KeyPath path;

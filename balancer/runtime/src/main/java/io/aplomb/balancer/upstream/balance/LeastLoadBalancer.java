@@ -6,18 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The server with the least load for its weight; among equals the one whose load or weight changed
- * least recently.
- *
- * <p>With C connections in progress and weight W: {@code leastconn} takes an idle server, else the
- * least (C+1)/W, so that the connection to come counts too, as HAProxy does; {@code sed} (shortest
- * expected delay) takes the least (C+1)/W; {@code nq} (never queue) an idle server, the heaviest of
- * them, else as {@code sed}. The last two are the schedulers of that name in Linux IPVS.
- */
+/** Balancer that selects the server with the least load relative to its weight. Ties go to the server whose load or weight changed least recently. <p>With C connections in progress and weight W: {@code leastconn} selects an idle server, otherwise the lowest (C+1)/W, counting the new connection as HAProxy does; {@code sed} (shortest expected delay) selects the lowest (C+1)/W; {@code nq} (never queue) selects the heaviest idle server, otherwise it acts like {@code sed}. The last two are the Linux IPVS schedulers of the same names. */
 final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
 
-    /** How load is counted. */
+    /** The rule for comparing loads. */
     enum Rule {
         LEAST_CONNECTIONS,
         SHORTEST_EXPECTED_DELAY,
@@ -36,7 +28,7 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
             this.lastChange = lastChange;
         }
 
-        /** Manual 5.2 "maxqueue": a server's own queue is filled before the backend's. */
+        /** Reports a full queue only, because a server's own queue fills before the backend's (manual 5.2, "maxqueue"). */
         @Override
         boolean isFull() {
             return candidate.queueFull();

@@ -4,13 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code least-time}: the least response time x (requests in progress + 1) / weight.
- *
- * <p>The time of an idle server fades, so that one which was slow is measured again. That of a busy
- * one does not: it may hang. A server without a time gets one request at once, and counts as the
- * slowest until it has answered.
- */
+/** Balancer for {@code least-time}, which minimizes response time x (requests in progress + 1) / weight. <p>An idle server's time decays, so that a formerly slow server is measured again. A busy server's time does not, because it may be hanging. An unmeasured server gets one request immediately and counts as the slowest until it responds. */
 final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
     private final Function<C, MovingAverage> times;
     private List<Timed<C>> servers = List.of();

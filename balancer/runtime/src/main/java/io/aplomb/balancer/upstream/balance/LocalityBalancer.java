@@ -9,27 +9,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code lblc} and {@code lblcr}: a key keeps the server, or the set of servers, it was given,
- * until that is overloaded (the schedulers of that name in Linux IPVS).
- *
- * <p><b>lblc.</b> The first request of a key goes to the least loaded server for its weight, and
- * the key stays there. If that server is gone, or has more connections than its weight while
- * another has fewer than half its own, the key moves to the least loaded server.
- *
- * <p><b>lblcr.</b> A key has a set of servers and goes to the least loaded of the set. If that one
- * is overloaded in the same sense, the least loaded server of all joins the set. A set of several
- * servers that has not grown for {@link #SHRINK_AFTER_MS} loses its most loaded one.
- *
- * <p>A key unused for the expiry time is forgotten, and the least recently used one when there are
- * {@link #MAX_KEYS}. A request without a key goes to the least loaded server.
- */
+/** Balancer for {@code lblc} and {@code lblcr}, the Linux IPVS schedulers of the same names. A key stays with its assigned server, or set of servers, until that is overloaded. <p><b>lblc.</b> A new key is assigned to the server with the least load relative to its weight. The key moves to the least loaded server if its own is gone, or has more connections than its weight while another has fewer than half its weight. <p><b>lblcr.</b> A key has a set of servers and goes to the least loaded member. If that one is overloaded in the same sense, the least loaded server overall joins the set. A set of several servers that has not grown for {@link #SHRINK_AFTER_MS} loses its most loaded member. <p>A key is removed when it has been unused for the expiry time, or when it is the least recently used of more than {@link #MAX_KEYS}. A request without a key goes to the least loaded server. */
 final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
 
-    /** Keys kept; at about 200 bytes each, some 13 MB when full. */
+    /** Maximum number of keys; at about 200 bytes each, a full table takes about 13 MB. */
     static final int MAX_KEYS = 65_536;
 
-    /** Quiet time after which a set gives a server back: one day, the default of IPVS. */
+    /** Time without growth after which a set loses a server: one day, the IPVS default. */
     static final long SHRINK_AFTER_MS = 24L * 60 * 60 * 1000;
 
     private final boolean replicated;
@@ -39,7 +25,7 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
     private final LinkedHashMap<ByteBuffer, Home> homes = new LinkedHashMap<>(16, 0.75f, true);
     private Map<Integer, C> servers = Map.of();
 
-    /** The servers of one key, by id. */
+    /** The ids of the servers assigned to one key. */
     private static final class Home {
         final List<Integer> serverIds = new ArrayList<>(1);
         long lastUseMs;

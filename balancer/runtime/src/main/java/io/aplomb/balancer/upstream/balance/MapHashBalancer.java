@@ -3,12 +3,7 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code hash-type map-based}: the hash modulo the size of a table of servers.
- *
- * <p>Very even, but nearly all keys move when a server comes or goes. A saturated server is still
- * chosen: its clients wait for it in its own queue. Without a key the table is walked in turn.
- */
+/** Balancer for {@code hash-type map-based}, which indexes a server table by the hash modulo its size. <p>The distribution is very even, but nearly all keys move when a server is added or removed. A saturated server is still selected, and its clients wait in its own queue. Requests without a key use round robin. */
 final class MapHashBalancer<C extends Candidate> implements Balancer<C> {
 
     private final KeyHash keyHash;

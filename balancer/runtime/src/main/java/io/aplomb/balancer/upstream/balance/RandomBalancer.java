@@ -3,7 +3,7 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code random(N)}: the least loaded, for its weight, of N servers drawn from the hash ring. */
+/** Balancer for {@code random(N)}, which draws N servers from the hash ring and selects the least loaded relative to its weight. */
 final class RandomBalancer<C extends Candidate> implements Balancer<C> {
 
     private final int draws;

@@ -6,14 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code load-header}: smooth round robin by weight x spare capacity, which is 100 % less the load
- * that a server reports.
- *
- * <p>Always taking the least loaded would send everybody to one server until its next report
- * (Mitzenmacher, "How useful is old information?"). A full server keeps 1 %, to be heard again; one
- * that has not reported counts as half loaded.
- */
+/** Balancer for {@code load-header}: smooth round robin by weight x spare capacity, where spare capacity is 100 % minus the load that the server reports. <p>Always selecting the least loaded server would send it all traffic until its next report (Mitzenmacher, "How useful is old information?"). A fully loaded server keeps 1 % so that it can report again. A server that has not reported counts as half loaded. */
 final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
     private static final double FULL_PERCENT = 100;
 

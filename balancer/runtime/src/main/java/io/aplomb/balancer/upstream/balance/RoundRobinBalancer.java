@@ -7,21 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code smooth-rr}, nginx's default: each server in turn, by weight, interleaved.
- *
- * <p>Smooth weighted round robin: at each choice every candidate earns its weight, the richest is
- * chosen and pays the sum of all weights. Over one cycle each server is chosen in proportion to its
- * weight and its turns are spread evenly (3/1 gives a a b a, not a a a b). Credits survive weight
- * changes, so no burst follows one.
- *
- * <p>Servers of one weight stand in a ring, as in HAProxy: one that comes back has the last turn.
- */
+/** Balancer for {@code smooth-rr}, the smooth weighted round robin that is nginx's default. <p>On each selection, every candidate's credit grows by its weight. The one with the highest credit is selected, and the sum of all weights is subtracted from its credit. Over a cycle, each server is selected in proportion to its weight, at evenly spread turns (weights 3/1 give a a b a, not a a a b). Credits survive weight changes, which avoids bursts. <p>If all weights are equal, the servers form a ring as in HAProxy, and a returning server goes last. */
 final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
 
     private List<Turn<C>> turns = List.of();
 
-    /** All weights are the same, so that a cursor does it. */
+    /** Whether all weights are equal, in which case a cursor suffices. */
     private boolean even;
 
     private int cursor;
@@ -64,7 +55,7 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
                         turn -> places.getOrDefault(turn.candidate.id(), places.size())));
     }
 
-    /** A credit is worth so many turns of its server, whatever the weight is now. */
+    /** Scales a credit to the new weight so that it represents the same number of turns. */
     private static long rescaled(Turn<?> known, Candidate candidate) {
         return known.credit * candidate.effectiveWeight() / known.weight;
     }

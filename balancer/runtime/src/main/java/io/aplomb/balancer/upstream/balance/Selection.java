@@ -3,13 +3,7 @@ package io.aplomb.balancer.upstream.balance;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 
-/**
- * The input of one choice: the key to hash, the server to avoid, the time, a source of randomness.
- *
- * <p>Mutable and meant to be reused by one event loop, so that a choice allocates nothing: {@link
- * #reset} starts a new choice. The key bytes are not copied; they must stay unchanged until {@link
- * Balancer#pick} has returned.
- */
+/** Input of one server selection: the key to hash, the server to avoid, the time and a random generator. <p>Mutable and confined to one event loop, which reuses it through {@link #reset} so that a selection allocates nothing. The key is not copied and must remain unchanged until {@link Balancer#pick} returns. */
 public final class Selection {
 
     private static final byte[] EMPTY = {};
@@ -23,12 +17,12 @@ public final class Selection {
     private int avoidedId = NOBODY;
     private long nowMs;
 
-    /** Takes the source of randomness for {@code balance random}; seeded in tests. */
+    /** Creates a selection with the generator for {@code balance random}. Tests pass a seeded one. */
     public Selection(RandomGenerator random) {
         this.random = random;
     }
 
-    /** Forgets the former choice: no key, no server to avoid. */
+    /** Starts a new selection with no key and no server to avoid. */
     public Selection reset(long nowMs) {
         this.nowMs = nowMs;
         key = EMPTY;
@@ -38,7 +32,7 @@ public final class Selection {
         return this;
     }
 
-    /** Sets the bytes to hash; without a key, hash algorithms fall back to a round robin. */
+    /** Sets the bytes to hash. Without a key, hash algorithms fall back to round robin. */
     public Selection key(byte[] bytes, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         key = bytes;
@@ -52,12 +46,12 @@ public final class Selection {
         return key(bytes, 0, bytes.length);
     }
 
-    /** Sets the part of the bytes to hash; none if the range is absent. */
+    /** Sets the range of bytes to hash, unless the range is absent. */
     public Selection key(byte[] bytes, KeyRange range) {
         return range.isPresent() ? key(bytes, range.offset(), range.length()) : this;
     }
 
-    /** Names the server a redispatched request should not get again. */
+    /** Sets the server that a redispatched request should avoid. */
     public Selection avoid(Candidate server) {
         avoidedId = server.id();
         return this;

@@ -5,19 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A static table of servers in which each stands as often as its weight says, interleaved, as
- * {@code static-rr} and {@code hash-type map-based} need it.
- *
- * <p>The order is that of HAProxy, or keys would land elsewhere: at each place all servers gain
- * their weight, the first with the most whole shares of the total is put down and loses the total.
- */
+/** Static table for {@code static-rr} and {@code hash-type map-based}, in which the servers appear interleaved and in proportion to their weights. <p>The order is HAProxy's, so that keys map to the same servers. For each slot, every server's score grows by its weight. The first server with the most whole multiples of the total weight takes the slot, and the total is subtracted from its score. */
 final class ServerMap<C extends Candidate> {
 
     private List<C> places = List.of();
     private int cursor;
 
-    /** Of all weights that there ever were, so that the cursor keeps its meaning. */
+    /** Greatest common divisor of all weights seen so far, so that the cursor keeps its meaning. */
     private BigInteger divisor = BigInteger.ZERO;
 
     void rebuild(List<? extends C> candidates) {
@@ -54,7 +48,7 @@ final class ServerMap<C extends Candidate> {
         return best;
     }
 
-    /** The server at a hash, or the next other one if that one is avoided. */
+    /** Returns the server for a hash, or the next different one if that server is avoided. */
     @Nullable C byHash(int hash, Selection selection) {
         int size = places.size();
         if (size == 0) {
@@ -70,7 +64,7 @@ final class ServerMap<C extends Candidate> {
         return places.get(start);
     }
 
-    /** The next server in turn that has room; the avoided one only if no other has. */
+    /** Returns the next unsaturated server; the avoided one only if there is no other. */
     @Nullable C inTurn(Selection selection) {
         int size = places.size();
         C avoided = null;

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** Positions are numbers, of which each server has as many of the total as its weight says. */
+/** Probe sequence that takes a position modulo the total weight; each server owns a range as large as its weight. */
 abstract sealed class ShareKeyPath implements KeyPath {
 
     private int[] weights = {};
@@ -30,7 +30,7 @@ abstract sealed class ShareKeyPath implements KeyPath {
         return server;
     }
 
-    /** {@code ip_hash}: the first three octets of an IPv4 address, all of an IPv6 one. */
+    /** Sequence for {@code ip_hash}, which hashes the first three bytes of an IPv4 address or a whole IPv6 address. */
     static final class OfAddress extends ShareKeyPath {
 
         private static final int BEGIN = 89;
@@ -56,7 +56,7 @@ abstract sealed class ShareKeyPath implements KeyPath {
         }
     }
 
-    /** {@code hash KEY}, as the Perl library Cache::Memcached does it. */
+    /** Sequence for {@code hash KEY}, compatible with the Perl library Cache::Memcached. */
     static final class OfKey extends ShareKeyPath {
 
         @Override

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the candidates that may receive traffic, and finds the best one by an order. */
+/** Functions that filter the candidates eligible for traffic and find the best of them. */
 final class Usable {
 
     private Usable() {}
@@ -19,16 +19,13 @@ final class Usable {
         return usable;
     }
 
-    /** Says whether the first is strictly better than the second. */
+    /** Tests whether the first entry is strictly better than the second. */
     @FunctionalInterface
     interface Better<E> {
         boolean than(E candidate, E best);
     }
 
-    /**
-     * The best entry that is neither saturated nor avoided; the avoided one if it is the only one
-     * with room.
-     */
+    /** Returns the best entry that is neither saturated nor avoided, or the avoided one if only that has capacity. */
     static <C extends Candidate, E extends Entry<C>> @Nullable E best(
             List<E> entries, Selection selection, Better<E> better) {
         E best = null;
@@ -47,7 +44,7 @@ final class Usable {
         return best == null ? avoided : best;
     }
 
-    /** A candidate with its weight at the last update. */
+    /** A candidate and its weight at the last update. */
     static class Entry<C extends Candidate> {
         final C candidate;
         final int weight;

@@ -1,9 +1,4 @@
-/**
- * Load-balancing algorithms, pure: the owner tells them the candidates and asks for a choice.
- *
- * <p>Single-threaded: every instance belongs to one owner, who calls it under its own lock. Nothing
- * here reads a clock or draws randomness by itself; both arrive in {@link Selection}.
- */
+/** Load-balancing algorithms without I/O: the owner supplies the candidates and requests selections. <p>Not thread-safe: each instance has one owner, which calls it under its own lock. The time and the random generator are passed in through {@link Selection}. */
 @NullMarked
 package io.aplomb.balancer.upstream.balance;
 

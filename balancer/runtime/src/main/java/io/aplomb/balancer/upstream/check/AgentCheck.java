@@ -17,13 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One question to an agent: connects, sends what {@code agent-send} says, reads one line (manual
- * 5.2 "agent-check"). In clear whatever the server speaks. Blocks; for a virtual thread.
- *
- * @param connectTimeoutMs for the connection
- * @param answerTimeoutMs for what follows it
- */
+/** One agent check, which connects, sends the {@code agent-send} string and reads one line (manual 5.2, "agent-check"). Never uses TLS. Blocks, so it is meant for a virtual thread. @param connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after connecting */
 record AgentCheck(
         EndpointSpec target,
         ConnectOptions route,
@@ -31,12 +25,12 @@ record AgentCheck(
         long connectTimeoutMs,
         long answerTimeoutMs) {
 
-    /** Longest line read, as HAProxy's default buffer: an agent that goes on is not heard. */
+    /** Maximum line length, equal to HAProxy's default buffer size. A longer reply is ignored. */
     private static final int MAX_LINE_BYTES = 16_384;
 
     private static final String EMPTY = "TCPCHK got an empty response at step 2";
 
-    /** The agent as an administrator left it; timeouts as those of a health check. */
+    /** Creates a check from the server's current agent settings, with the same timeouts as a health check. */
     static AgentCheck of(ServerRuntime server, long interMs) {
         AgentTarget agent = server.agentTarget();
         CheckTimes times = CheckTimes.of(server, interMs, ServerHealth::agent);
@@ -48,9 +42,7 @@ record AgentCheck(
                 times.answerMs());
     }
 
-    /**
-     * @param heard told before the connection ends: by then, an agent finds its word in force
-     */
+    /** Runs the check. @param heard receives the result before the connection closes, so that the reply is in effect when the agent sees the close */
     void ask(BlockingDialer dialer, Consumer<AgentAnswer> heard) {
         long startNs = System.nanoTime();
         try (CheckConnection connection =

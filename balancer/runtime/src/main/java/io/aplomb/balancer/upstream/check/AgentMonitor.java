@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the agent of one server again and again ({@code agent-check}). */
+/** Runs the agent check of one server periodically ({@code agent-check}). */
 final class AgentMonitor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentMonitor.class);
@@ -22,9 +22,7 @@ final class AgentMonitor implements AutoCloseable {
     private final int spreadPercent;
     private final Repetition repetition = new Repetition(this::askIfDue, this::delayMs);
 
-    /**
-     * @param interMs {@code agent-inter}
-     */
+    /** Creates the monitor. @param interMs the {@code agent-inter} interval */
     AgentMonitor(HealthChecks checks, ServerRuntime server, long interMs, int spreadPercent) {
         this.checks = checks;
         this.server = server;
@@ -65,7 +63,7 @@ final class AgentMonitor implements AutoCloseable {
         try {
             AgentCheck.of(server, interMs).ask(checks.dialer(), this::heard);
         } catch (RuntimeException bug) {
-            // A check that breaks must not leave its server unasked for ever.
+            // An unexpected exception must not stop the server's agent checks.
             LOG.error("agent check of {}/{} failed", backend.name(), server.name(), bug);
             heard(
                     new AgentAnswer.Failure(

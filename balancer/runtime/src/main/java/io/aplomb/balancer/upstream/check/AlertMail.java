@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** One alert as an SMTP conversation (RFC 5321), in HAProxy's words: people filter by them. */
+/** One email alert as an SMTP dialogue (RFC 5321). The text matches HAProxy's, because mail filters depend on it. */
 record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
 
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z '('zzz')'", Locale.ENGLISH);
 
-    /** Lines before the last one have a dash behind the code (RFC 5321 section 4.2.1). */
+    /** Matches the last line of a reply; earlier lines have a hyphen after the code (RFC 5321 section 4.2.1). */
     private static final Pattern LAST_LINE = Pattern.compile("(?m)^\\d{3}(?!-)[^\\n]*\\n");
 
-    /** Answers are short. */
+    /** SMTP replies are short. */
     private static final int BUFFER_BYTES = 4_096;
 
-    /** The conversation with one mailer. */
+    /** Returns the check plan that sends the alert through one mailer. */
     CheckPlan to(MailAlerts.Mailer mailer) {
         HealthCheck script =
                 new HealthCheck(HealthCheck.Kind.TCP, steps(), false, false, false, null);
@@ -38,7 +38,7 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
                 null,
                 CheckStep.Connect.byDefault(true),
                 () -> {
-                    throw new IllegalStateException("mailers are spoken to in clear");
+                    throw new IllegalStateException("mailer connections do not use TLS");
                 },
                 SendProxy.Version.NONE,
                 alerts.timeoutMs(),
@@ -61,7 +61,8 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
     }
 
     private String message() {
-        // What a server or a check says may hold anything; a mail's lines are its structure.
+        // The text comes from a server or a check, and line breaks in it would alter the mail's
+        // structure.
         String text = line.replaceFirst("\\.$", "").replaceAll("\\p{Cntrl}", " ");
         return String.join(
                 "\r\n",
@@ -81,7 +82,7 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
         answer(steps, code);
     }
 
-    /** Waits for the last line of an answer, whatever it says, and only then judges it. */
+    /** Adds steps that wait for the last line of a reply and only then check its code. */
     private static void answer(List<CheckStep> steps, int code) {
         steps.add(expect(LAST_LINE, 0));
         steps.add(expect(Pattern.compile("(?m)^" + code + "(?!-)"), 1));

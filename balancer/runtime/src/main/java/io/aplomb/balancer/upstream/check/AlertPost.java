@@ -17,18 +17,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells people by mail what becomes of servers ({@code email-alert}). Each mailer is given one
- * message after the other, in their order. Any thread; nobody waits for a mailer.
- */
+/** Sends server state changes by email ({@code email-alert}). Each mailer receives its messages one at a time, in order. Thread-safe; callers never wait for a mailer. */
 final class AlertPost {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertPost.class);
 
-    /** Messages that may wait for a mailer which is slow or gone. */
+    /** Maximum number of messages queued for a slow or unreachable mailer. */
     private static final int MAX_WAITING = 1_000;
 
-    /** How long a thread waits for more; after that nothing is left to be closed. */
+    /** Idle time after which a sender thread exits, so the executors need no shutdown. */
     private static final long IDLE_SECONDS = 10;
 
     private final HealthChecks checks;
@@ -38,7 +35,7 @@ final class AlertPost {
         this.checks = checks;
     }
 
-    /** Mails a line of the log if it is grave enough for its backend. */
+    /** Queues a log line for mailing if it reaches the backend's alert level. */
     void tell(ServerRuntime server, HealthOutcome.Line line) {
         LogSettings log = server.backendRuntime().config().log();
         MailAlerts alerts = log.mail();
@@ -52,7 +49,7 @@ final class AlertPost {
                 mailers.computeIfAbsent(mailer, AlertPost::queue)
                         .execute(() -> send(mail, mailer, server));
             } catch (RejectedExecutionException full) {
-                LOG.warn("mailer {} does not keep up: not mailed: {}", mailer.name(), line.text());
+                LOG.warn("the queue of mailer {} is full, alert dropped: {}", mailer.name(), line.text());
             }
         }
     }
@@ -74,7 +71,7 @@ final class AlertPost {
         CheckContext context = new CheckContext(server, checks);
         CheckResult result = new CheckRun(mail.to(mailer), context, checks.dialer(), null).run();
         if (result.status().isFailure()) {
-            LOG.warn("mailer {} has not taken an alert{}", mailer.name(), result.logText());
+            LOG.warn("mailer {} did not accept an alert{}", mailer.name(), result.logText());
         }
     }
 }

@@ -6,7 +6,7 @@ import io.aplomb.balancer.protocol.fastcgi.WholeExchange;
 import io.aplomb.http.HttpHead;
 import java.io.IOException;
 
-/** One request of a check to an application that speaks FastCGI, told as one of HTTP/1.1. */
+/** Codec that sends one check request to a FastCGI application and presents the response as HTTP/1.1. */
 final class ApplicationTalk implements Talk {
     private final FastCgiApp app;
     private final SampleContext context;
@@ -17,9 +17,7 @@ final class ApplicationTalk implements Talk {
     private int told;
     private boolean read;
 
-    /**
-     * @param bufferBytes of an answer looked at
-     */
+    /** Creates the codec. @param bufferBytes maximum number of response bytes to inspect */
     ApplicationTalk(FastCgiApp app, SampleContext context, int bufferBytes) {
         this.app = app;
         this.context = context;

@@ -32,10 +32,7 @@ import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The connection of one check. Its waits together end at the timeout set last; failures come out as
- * the layer that failed. Confined to the check's thread.
- */
+/** The connection of one check. All waits share the most recently set timeout, and failures are reported by protocol layer. Confined to the check's thread. */
 final class CheckConnection implements AutoCloseable {
 
     private final EndpointSpec target;
@@ -46,34 +43,27 @@ final class CheckConnection implements AutoCloseable {
     private @Nullable InputStream in;
     private @Nullable OutputStream out;
 
-    /**
-     * Only waiting for the server uses it up: our own work, slow after a start, is not its fault.
-     */
+    /** Remaining timeout. Only waiting for the server consumes it, so slow local code after startup does not fail a check. */
     private long leftNs;
 
-    /** How a connection is ended. */
+    /** Ways to close the connection. */
     enum Ending {
-        /** In order, for servers that complain of resets. */
+        /** An orderly close, for servers that report resets as errors. */
         CLOSE,
-        /** With a reset, which leaves nothing behind in TIME_WAIT. */
+        /** A reset, which leaves no socket in TIME_WAIT. */
         RESET,
-        /** With a reset in place of the handshake's last packet: the application sees nothing. */
+        /** A reset instead of the handshake's final ACK, so the server application never sees the connection. */
         EARLY_RESET
     }
 
-    /** One that is yet to be opened. */
+    /** Creates an unopened connection. */
     CheckConnection(EndpointSpec target, ConnectOptions route, Ending ending) {
         this.route = route;
         this.ending = ending;
         this.target = target;
     }
 
-    /**
-     * Connects.
-     *
-     * @param dialer for what the JDK's sockets cannot do
-     * @throws CheckFailure L4CON or L4TOUT
-     */
+    /** Connects to the target. @param dialer handles connections that the JDK's sockets do not support @throws CheckFailure with status L4CON, L4TOUT or SOCKERR */
     void open(long timeoutMs, BlockingDialer dialer) throws CheckFailure {
         try {
             connect(timeoutMs, dialer);
@@ -84,9 +74,7 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    /**
-     * HAProxy tells a refusal from what fails before a packet is sent, and from a proxy's refusal.
-     */
+    /** Classifies a connect error as HAProxy does, distinguishing a refusal from local failures and SOCKS errors. */
     private static CheckFailure notConnected(EndpointSpec target, IOException failure) {
         String words =
                 failure.getCause() instanceof FileNotFoundException
@@ -131,7 +119,8 @@ final class CheckConnection implements AutoCloseable {
             describe(stream.localAddress(), address);
             return;
         }
-        // Else the JDK looks for a SOCKS proxy first, and takes that time off the server's.
+        // Without NO_PROXY, the JDK first looks for a SOCKS proxy, which consumes part of the
+        // timeout.
         Socket inet = new Socket(Proxy.NO_PROXY);
         socket = inet;
         inet.setTcpNoDelay(true);
@@ -164,26 +153,22 @@ final class CheckConnection implements AutoCloseable {
         return facts;
     }
 
-    /** Whether TLS agreed on HTTP/2. */
+    /** Returns whether ALPN selected HTTP/2. */
     boolean agreedOnHttp2() {
         return socket instanceof SSLSocket tls && "h2".equals(tls.getApplicationProtocol());
     }
 
-    /** Bounds the waits from now on. */
+    /** Sets the total timeout for all subsequent waits. */
     void allow(long timeoutMs) {
         leftNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
-    /** Opens it, allows a time, and sends what goes before TLS. */
+    /** Action that opens the connection, sets its timeout and sends any data that precedes TLS. */
     interface Beginning {
         void run() throws CheckFailure;
     }
 
-    /**
-     * Begins once the hello is made, and speaks TLS from then on.
-     *
-     * @throws CheckFailure that of the beginning, L6RSP or L6TOUT
-     */
+    /** Performs the TLS handshake, running the setup action only once the ClientHello is ready. @throws CheckFailure if the setup fails, or with status L6RSP or L6TOUT */
     void startTls(
             Beginning beginning, CheckTls settings, @Nullable String serverName, List<String> alpn)
             throws CheckFailure {
@@ -217,11 +202,7 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends all of it.
-     *
-     * @throws CheckFailure SOCKERR or L7TOUT
-     */
+    /** Sends all the data. @throws CheckFailure with status SOCKERR or L7TOUT */
     void send(byte[] data) throws CheckFailure {
         try {
             Check.present(socket, "open connection").setSoTimeout(remainingMs());
@@ -235,12 +216,7 @@ final class CheckConnection implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads what there is, waiting for at least one octet.
-     *
-     * @return octets read, -1 at the end of the stream
-     * @throws SocketTimeoutException when the deadline comes first
-     */
+    /** Reads the available data, waiting for at least one byte. @return the number of bytes read, or -1 at end of stream @throws SocketTimeoutException if the timeout expires first */
     int read(byte[] into, int offset) throws IOException {
 
         Check.present(socket, "open connection").setSoTimeout(remainingMs());
@@ -269,10 +245,10 @@ final class CheckConnection implements AutoCloseable {
 
     private static void closeQuietly(Socket open) {
         try (open) {
-            // The JDK's TLS would wait for the server's own farewell for as long as for an answer.
+            // Otherwise the JDK waits the full read timeout for the server's close_notify.
             open.setSoTimeout(1);
         } catch (IOException e) {
-            // The check is decided; a connection that will not close changes nothing.
+            // The result is already known, so a failure to close does not matter.
         }
     }
 
@@ -285,7 +261,7 @@ final class CheckConnection implements AutoCloseable {
         };
     }
 
-    /** The system's words: "Connection refused", "Connection reset by peer". */
+    /** Returns the error text in the operating system's wording, such as "Connection refused". */
     static String words(IOException e) {
         if (e instanceof SSLException) {
             return "SSL fatal error";
@@ -293,7 +269,7 @@ final class CheckConnection implements AutoCloseable {
         if (e instanceof EOFException || e.getMessage() == null) {
             return "Connection closed";
         }
-        // The JDK shortens this one.
+        // The JDK abbreviates this message.
         return e.getMessage().equals("Connection reset")
                 ? "Connection reset by peer"
                 : e.getMessage();

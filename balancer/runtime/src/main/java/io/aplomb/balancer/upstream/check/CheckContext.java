@@ -24,10 +24,7 @@ import java.time.ZoneId;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What expressions in a check's script may read: the server, the process, the check's own
- * variables. There is no client and no request, so all else is absent. One per check.
- */
+/** Evaluation context for the expressions of one check. It provides the server, the process and the check's variables; samples that need a client or a request are absent. */
 final class CheckContext implements SampleContext {
 
     private static final long US_PER_MS = 1_000;
@@ -52,13 +49,13 @@ final class CheckContext implements SampleContext {
         connection = facts;
     }
 
-    /** What the server has answered so far: a head and its body, or bare octets. */
+    /** Records the response received so far: a head and its body, or raw bytes. */
     void answered(@Nullable HttpHead responseHead, Payload octets) {
         head = responseHead;
         payload = octets;
     }
 
-    /** {@code set-var}, {@code set-var-fmt} and {@code unset-var}. */
+    /** Executes {@code set-var}, {@code set-var-fmt} or {@code unset-var}. */
     void apply(CheckStep.SetVariable step) {
         if (step.format() != null) {
             step.target().assign(variables, Value.of(step.format().render(this)));
@@ -72,7 +69,7 @@ final class CheckContext implements SampleContext {
         }
     }
 
-    /** The number that an expression gives, or the fallback. */
+    /** Evaluates an expression as an integer, or returns the fallback. */
     int integer(@Nullable SampleExpression expression, int fallback) {
         Value value = expression == null ? null : expression.evaluate(this, SampleType.STR);
         Long number = value == null ? null : value.asInteger();

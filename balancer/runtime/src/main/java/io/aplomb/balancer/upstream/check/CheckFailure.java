@@ -2,7 +2,7 @@ package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.upstream.health.CheckStatus;
 
-/** A check that is decided: unsuccessfully, and what the statistics and logs say of it. */
+/** Signals a failed check, with the status and details shown in statistics and logs. */
 final class CheckFailure extends Exception {
 
     private static final long serialVersionUID = 1L;

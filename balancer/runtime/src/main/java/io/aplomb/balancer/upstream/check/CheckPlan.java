@@ -13,19 +13,7 @@ import io.aplomb.balancer.tls.CheckTls;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where and how one server is checked, and how long it may take.
- *
- * @param application of the backend, for connections that speak FastCGI; null for none
- * @param usual how the server's line says to connect
- * @param proxyVersion of the PROXY header, where one is sent
- * @param connectTimeoutMs for the connection
- * @param answerTimeoutMs for what follows it
- * @param bufferBytes of an answer looked at
- * @param stateHeader value of {@code X-Haproxy-Server-State}, null when it is not sent
- * @param stopsOn404 a 404 passes, and says that the server is stopping; one that is down has to
- *     meet the expectations first
- */
+/** Target, script and timeouts for checking one server. @param application the backend's FastCGI application, or null @param usual the connection settings from the server line @param proxyVersion version of the PROXY header, if one is sent @param connectTimeoutMs timeout for connecting @param answerTimeoutMs timeout for the exchange after connecting @param bufferBytes maximum number of response bytes to inspect @param stateHeader value of {@code X-Haproxy-Server-State}, or null if it is not sent @param stopsOn404 whether a 404 passes and marks the server as stopping; a server that is down must meet the expectations first */
 record CheckPlan(
         EndpointSpec target,
         ConnectOptions route,
@@ -40,10 +28,10 @@ record CheckPlan(
         @Nullable String stateHeader,
         boolean stopsOn404) {
 
-    /** What all checks of a server have in common. */
+    /** Settings shared by all checks of a server. */
     record Setting(Supplier<CheckTls> tlsContext, int bufferBytes, String nodeName) {}
 
-    /** The check of a server as it is configured, at where an administrator left it. */
+    /** Builds the plan from the server's configuration and its current check target. */
     static CheckPlan of(ServerRuntime server, Setting setting) {
         ServerCheck settings = server.config().check();
         HealthCheck check = server.backendRuntime().part().check();
@@ -76,12 +64,7 @@ record CheckPlan(
                 check.disableOn404() && server.isUp());
     }
 
-    /**
-     * Where to connect.
-     *
-     * @param address null for the server's own
-     * @param port 0 for the one of the address, or the server's own
-     */
+    /** Returns the endpoint to connect to. @param address null for the server's address @param port 0 for the port of that address, or else the server's port */
     static EndpointSpec place(ServerRuntime server, @Nullable EndpointSpec address, int port) {
         EndpointSpec endpoint = address == null ? server.endpoint() : address;
         return withPort(endpoint, port > 0 ? port : portOf(endpoint, server));
@@ -109,7 +92,7 @@ record CheckPlan(
         };
     }
 
-    /** The same place with another port or address, for a {@code connect} step. */
+    /** Returns the target with the address or port that a {@code connect} step overrides. */
     EndpointSpec targetFor(@Nullable EndpointSpec address, int port) {
         EndpointSpec elsewhere =
                 address == null

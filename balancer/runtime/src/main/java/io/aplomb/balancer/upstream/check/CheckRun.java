@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One check from its connection to its result. Blocks; for a virtual thread of its own. */
+/** One execution of a check script, from connecting to the result. Blocks, so it is meant for its own virtual thread. */
 final class CheckRun {
     private static final int MAX_PORT = 65_535;
 
@@ -35,7 +35,7 @@ final class CheckRun {
     /** The result if no further step follows. */
     private Finding last = new Finding(CheckStatus.UNKNOWN, 0, "");
 
-    /** The expectation that gave it, if one did. */
+    /** The expect step that produced that result, if any. */
     private CheckStep.@Nullable Expect met;
 
     CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer, @Nullable Trace trace) {
@@ -132,7 +132,7 @@ final class CheckRun {
         met = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
     }
 
-    /** Success in the words of the last expectation, which may read variables set after it. */
+    /** Builds the success result from the last expect step, whose formats may read variables set after it. */
     private Finding told(CheckStep.Expect step) {
         return new Finding(
                 Statuses.named(step.okStatus(), last.status()),
@@ -140,7 +140,7 @@ final class CheckRun {
                 step.onSuccess() == null ? last.info() : step.onSuccess().render(context));
     }
 
-    /** A script without a connect step connects to the server as it is configured. */
+    /** Returns the current conversation. A script without a connect step connects with the server's settings. */
     private Conversation conversation() throws CheckFailure {
         if (conversation == null) {
             connect(plan.usual(), new StepText(0, null, scripted));

@@ -6,27 +6,18 @@ import io.aplomb.balancer.upstream.health.CheckFigures;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import java.util.function.Function;
 
-/**
- * How long a check may take, as the manual's "timeout check" has it: with it, the connection may
- * take {@code timeout connect} or the interval, whichever is less, and the rest {@code timeout
- * check}; without, all of it the interval.
- */
+/** Timeouts of a check (manual, "timeout check"). If {@code timeout check} is set, connecting is limited to the smaller of {@code timeout connect} and the interval, and the rest to {@code timeout check}. Otherwise the interval is used for both. */
 record CheckTimes(long connectMs, long answerMs) {
 
-    /**
-     * One failure of the first check takes a server out, and it runs while all our code is still
-     * being loaded.
-     */
+    /** Minimum timeout of the first check, which runs while classes are still loading and marks the server down if it fails. */
     private static final long FIRST_CHECK_MS = 1_000;
 
-    /** Of a health check. */
+    /** Returns the timeouts of the health check. */
     static CheckTimes of(ServerRuntime server) {
         return of(server, server.config().check().interMs(), ServerHealth::check);
     }
 
-    /**
-     * @param figures of the health check or of the agent
-     */
+    /** Returns the timeouts for the given interval. @param figures selects the metrics of the health check or of the agent check */
     static CheckTimes of(
             ServerRuntime server, long interMs, Function<ServerHealth, CheckFigures> figures) {
         boolean first = !server.backendRuntime().read(server, figures).last().status().isResult();

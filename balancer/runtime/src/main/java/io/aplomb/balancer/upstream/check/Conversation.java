@@ -4,24 +4,15 @@ import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import java.io.IOException;
 
-/** What is sent and expected on one connection of a check. */
+/** The send and expect steps on one connection of a check. */
 sealed interface Conversation extends AutoCloseable permits HttpConversation, TcpConversation {
-    /**
-     * How an answer compares with an expectation, before the rule's own status and texts apply.
-     *
-     * @param status {@code L7OK} when it is met
-     * @param code the server's own, 0 for none
-     */
+    /** Result of comparing a response with an expectation, before the rule's own status and messages apply. @param status {@code L7OK} if the expectation is met @param code the server's status code, or 0 */
     record Finding(CheckStatus status, int code, String info) {}
 
-    /** Sends what a step says; what was answered before is forgotten. */
+    /** Sends the data of a step and discards the previous response. */
     void send(CheckStep step) throws CheckFailure;
 
-    /**
-     * Reads until the expectation is decided.
-     *
-     * @throws CheckFailure when there is no answer to compare
-     */
+    /** Reads until the expectation is met or fails. @throws CheckFailure if there is no response to compare */
     Finding expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure;
 
     @Override

@@ -30,11 +30,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks every server of one configuration until closed, and carries through what a change of
- * health means: the balancer, the logs, servers that {@code track} this one, sessions to be closed.
- * Any thread.
- */
+/** Runs the checks of all servers in one configuration until closed. Propagates each health change to the balancer, the logs, the servers that {@code track} the changed one, and the sessions to be closed. Thread-safe. */
 public final class HealthChecks implements AutoCloseable {
 
     private final RunningProxies proxies;
@@ -49,7 +45,7 @@ public final class HealthChecks implements AutoCloseable {
     private final Set<ServerRuntime> warming = ConcurrentHashMap.newKeySet();
     private final Map<ServerRuntime, List<ServerRuntime>> followers = new ConcurrentHashMap<>();
 
-    /** Held while a server and its followers change, lest an older state overtake a newer one. */
+    /** Held while a server and its trackers change, so that an older state cannot overwrite a newer one. */
     private final Object changing = new Object();
 
     private boolean closed;
@@ -67,11 +63,7 @@ public final class HealthChecks implements AutoCloseable {
         this.events = events;
     }
 
-    /**
-     * Begins to check; the first checks are spread over their intervals, as HAProxy's are.
-     *
-     * @param tls what checks of a server that speak TLS do it with
-     */
+    /** Starts the checks. As in HAProxy, the first checks are spread over their intervals. @param tls supplies the TLS settings for a server's checks */
     public static HealthChecks start(
             RunningProxies proxies,
             ProcessFacts process,
@@ -86,19 +78,13 @@ public final class HealthChecks implements AutoCloseable {
         return checks;
     }
 
-    /**
-     * Lets something happen to a server: an administrator's command, an agent's word.
-     *
-     * @return whether anything changed
-     */
+    /** Applies an event, such as an operator command or an agent reply, to a server. @return whether anything changed */
     public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         HealthOutcome outcome = changeWithFollowers(server, () -> applyAndLog(server, event));
         return outcome.changed() || !outcome.lines().isEmpty();
     }
 
-    /**
-     * The same from an event loop: the next request finds the new state, and what may wait follows.
-     */
+    /** Applies an event from an event loop. The state changes immediately; effects that may block run on another thread. */
     void observed(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         HealthOutcome outcome = applyAndLog(server, event);
         if (outcome.changed()) {
@@ -153,7 +139,7 @@ public final class HealthChecks implements AutoCloseable {
         }
     }
 
-    /** Begins to check a server that came at run time, or has it follow the one it tracks. */
+    /** Starts checking a dynamically added server, or links it to the server that it tracks. */
     public synchronized void add(ServerRuntime server, Function<Server, CheckTls> tls) {
         if (closed) {
             return;
@@ -169,7 +155,7 @@ public final class HealthChecks implements AutoCloseable {
         warmUp(server);
     }
 
-    /** Checks a server no more. */
+    /** Stops checking a server. */
     public synchronized void remove(ServerRuntime server) {
         Optional.ofNullable(monitors.remove(server)).ifPresent(ServerMonitor::close);
         Optional.ofNullable(agents.remove(server)).ifPresent(AgentMonitor::close);
@@ -177,12 +163,12 @@ public final class HealthChecks implements AutoCloseable {
         followers.values().forEach(each -> each.remove(server));
     }
 
-    /** Whether another server tracks this one. */
+    /** Returns whether another server tracks this one. */
     public boolean isTracked(ServerRuntime server) {
         return !followers.getOrDefault(server, List.of()).isEmpty();
     }
 
-    /** Monotonic milliseconds, the time {@link ServerHealth} is told. */
+    /** Returns the monotonic time in milliseconds, as passed to {@link ServerHealth}. */
     public long nowMs() {
         return clock.monotonicNs() / 1_000_000;
     }
@@ -219,13 +205,13 @@ public final class HealthChecks implements AutoCloseable {
         return proxies;
     }
 
-    /** The locks of two backends, taken one after the other and never one inside the other. */
+    /** Copies the tracked server's state. The two backend locks are taken in sequence, never nested. */
     private HealthOutcome follow(ServerRuntime follower, ServerRuntime leader) {
         Standing standing = leader.backendRuntime().read(leader, ServerHealth::standing);
         return applyAndLog(follower, health -> health.follow(standing, nowMs()));
     }
 
-    /** Raises the weight step by step while {@code slowstart} lasts. */
+    /** Raises the weight step by step during {@code slowstart}. */
     private void warmUp(ServerRuntime server) {
         long delayMs = server.backendRuntime().read(server, ServerHealth::rampTickDelayMs);
         if (delayMs > 0 && warming.add(server)) {
@@ -272,7 +258,7 @@ public final class HealthChecks implements AutoCloseable {
                 : proxies.server(track.substring(0, slash), track.substring(slash + 1));
     }
 
-    /** Followers begin as the servers they track stand; nothing has happened yet. */
+    /** Initializes tracking servers with the state of the servers they track, without reporting a change. */
     private void alignFollowers() {
         for (ServerRuntime leader : List.copyOf(followers.keySet())) {
             if (leader.config().track() == null) {
@@ -289,7 +275,7 @@ public final class HealthChecks implements AutoCloseable {
         }
     }
 
-    /** What is to be repeated: a server's checks, or the questions to its agent. */
+    /** A periodic health check or agent check that has not started yet. */
     private record Planned(long interMs, LongConsumer start) {}
 
     private void startMonitors(Function<Server, CheckTls> tls) {
@@ -297,7 +283,7 @@ public final class HealthChecks implements AutoCloseable {
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {
                 plan(server, tls, planned);
-                warmUp(server); // one that was warming up before a reload or restart goes on
+                warmUp(server); // Resumes a slow start interrupted by a reload or restart.
             }
         }
 

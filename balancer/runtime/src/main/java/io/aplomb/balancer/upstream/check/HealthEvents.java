@@ -6,32 +6,29 @@ import io.aplomb.balancer.state.HealthOutcome;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the health of servers makes others do, and what checks ask of them. Called on any thread but
- * event loops.
- */
+/** Callbacks through which health checks notify and query the rest of the proxy. Not called on event loops unless noted. */
 public interface HealthEvents {
 
-    /** A server was checked, or something else happened to it that may have changed it. */
+    /** Reports that a server was checked or received another event that may have changed its state. */
     void look(ServerRuntime server);
 
-    /** A line for the logs of the server's backend; this one on event loops too. */
+    /** Writes a line to the logs of the server's backend. Also called on event loops. */
     void log(ServerRuntime server, HealthOutcome.Line line);
 
-    /** Where checks report what they do, null while nobody traces them. */
+    /** Returns the trace for checks, or null while tracing is off. */
     default @Nullable Trace trace() {
         return null;
     }
 
-    /** The stick table of that name for a check's expressions, null for none. */
+    /** Returns the named stick table for use in check expressions, or null. */
     default @Nullable TableView table(String name) {
         return null;
     }
 
-    /** Closes the sessions now on this server. */
+    /** Closes the server's current sessions. */
     void shutdownSessions(ServerRuntime server);
 
-    /** The same for a backup server, because an active one is back. */
+    /** Closes a backup server's sessions because an active server is up again. */
     default void shutdownBackupSessions(ServerRuntime backup) {
         shutdownSessions(backup);
     }

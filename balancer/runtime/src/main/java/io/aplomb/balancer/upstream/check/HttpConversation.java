@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The request and the expectations of {@code option httpchk}. */
+/** The request and expect steps of {@code option httpchk}. */
 final class HttpConversation implements Conversation {
     private static final HeadLimits LIMITS = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
 
@@ -37,7 +37,7 @@ final class HttpConversation implements Conversation {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
-    /** Their requests carry a length only with a body. */
+    /** Methods whose requests carry Content-Length only if they have a body. */
     private static final Set<String> WITHOUT_BODY = Set.of("OPTIONS", "GET", "HEAD", "DELETE");
 
     private final CheckConnection connection;
@@ -50,15 +50,13 @@ final class HttpConversation implements Conversation {
     private final ByteBuf in;
     private HttpMethod method = HttpMethod.OTHER;
 
-    /** The key of a WebSocket that the configuration has not chosen; empty for none. */
+    /** The generated WebSocket key; empty if none was generated. */
     private String ownKey = "";
 
     private boolean answered;
     private boolean ended;
 
-    /**
-     * @param protocol null for the one that TLS agreed on, or HTTP/1
-     */
+    /** Creates the conversation. @param protocol null for the protocol negotiated by ALPN, or else HTTP/1 */
     HttpConversation(
             CheckConnection connection,
             Server.@Nullable Protocol protocol,
@@ -163,7 +161,8 @@ final class HttpConversation implements Conversation {
     }
 
     private Finding ofBody(CheckStep.Expect step) throws IOException, CheckFailure {
-        // As in HAProxy, the status is the first one, and the body that behind interim responses.
+        // As in HAProxy, report the first status, but match the body that follows any interim
+        // responses.
         int status = head.status();
         while (head.status() < OK && head.status() != SWITCHING_PROTOCOLS) {
             readHead();
@@ -217,7 +216,7 @@ final class HttpConversation implements Conversation {
                 && !Upgrades.accepts(head, ownKey);
     }
 
-    /** A full buffer counts as the end. */
+    /** Reads more data. A full buffer counts as end of stream. */
     private void readMore() throws IOException, CheckFailure {
         int read = in.isWritable() ? talk.read(connection, in.array(), in.writerIndex()) : -1;
         ended = read < 0;

@@ -8,13 +8,10 @@ import java.net.Socket;
 import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A socket that connects at its first use. The keys for a hello of TLS take long to make in a young
- * process, and a server that inspects hellos does not wait for them once it is connected.
- */
+/** Socket that connects on first use. Generating the keys for a TLS ClientHello is slow in a freshly started JVM, and a server that inspects the ClientHello does not wait that long after accepting. */
 final class LateSocket extends Socket {
 
-    /** Makes the connection. */
+    /** Opens the underlying connection. */
     interface Opening {
         Socket open() throws CheckFailure;
     }
@@ -29,7 +26,7 @@ final class LateSocket extends Socket {
         this.opening = opening;
     }
 
-    /** Why no connection was made, if that was tried. */
+    /** Returns the reason why connecting failed, or null. */
     @Nullable CheckFailure failure() {
         return failure;
     }
@@ -110,7 +107,7 @@ final class LateSocket extends Socket {
         return opened == null ? 0 : opened.getSoTimeout();
     }
 
-    /** The JDK asks before it closes, and would open a descriptor for the answer. */
+    /** Overridden because the JDK calls this before closing, and the default would open a descriptor. */
     @Override
     public int getSoLinger() {
         return -1;

@@ -6,7 +6,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a BindResponse as far as its result code: RFC 4511 sections 4.1.1 and 4.2.2. Pure. */
+/** Parser for an LDAP BindResponse, up to its result code (RFC 4511 sections 4.1.1 and 4.2.2). */
 final class LdapAnswer {
     private static final int SEQUENCE = 0x30;
     private static final int INTEGER = 0x02;
@@ -15,7 +15,7 @@ final class LdapAnswer {
 
     private LdapAnswer() {}
 
-    /** Null while more has to come. */
+    /** Evaluates the response, or returns null if it is incomplete. */
     static @Nullable Finding judge(ByteBuffer in) {
         try {
             boolean ldap =
@@ -39,7 +39,7 @@ final class LdapAnswer {
         }
     }
 
-    /** Passes over a tag and its length, short or long (X.690 section 8.1.3). */
+    /** Skips the expected tag and its short or long length (X.690 section 8.1.3). Returns false for another tag. */
     private static boolean enters(ByteBuffer in, int tag) {
         if (in.get() != tag) {
             return false;

@@ -14,11 +14,11 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Compares texts and fields with what {@code expect} rules look for. Pure. */
+/** Matchers that compare text and header fields with {@code expect} rules. */
 final class Matches {
     private Matches() {}
 
-    /** {@code string}, {@code rstring} and {@code string-lf}. */
+    /** Matches a {@code string}, {@code rstring} or {@code string-lf} expectation. */
     static boolean text(Expectation expectation, String text, SampleContext context)
             throws CheckFailure {
         return switch (expectation) {
@@ -26,11 +26,11 @@ final class Matches {
             case Expectation.TextPattern(Pattern wanted) -> wanted.matcher(text).find();
             case Expectation.TextFormat(LogFormat wanted) ->
                     text.contains(nonEmpty(wanted.render(context)));
-            default -> throw new IllegalArgumentException("not about a text: " + expectation);
+            default -> throw new IllegalArgumentException("not a text expectation: " + expectation);
         };
     }
 
-    /** {@code hdr} and {@code fhdr}. */
+    /** Matches a {@code hdr} or {@code fhdr} expectation. */
     static boolean field(Expectation.Header wanted, HttpHead head, SampleContext context)
             throws CheckFailure {
         Predicate<String> name =
@@ -52,7 +52,7 @@ final class Matches {
         return false;
     }
 
-    /** An empty text would be found in every answer. */
+    /** Rejects an empty pattern, which would match every response. */
     static String nonEmpty(String computed) throws CheckFailure {
         if (computed.isEmpty()) {
             throw new CheckFailure(

@@ -3,28 +3,21 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import java.nio.charset.StandardCharsets;
 
-/**
- * What a MySQL server has said so far: packets, each with its length in 24 bits, its number and its
- * payload (client/server protocol, "Protocol::Packet").
- */
+/** The bytes received so far from a MySQL server. Each packet has a 24-bit length, a sequence number and a payload (client/server protocol, "Protocol::Packet"). */
 record MySqlAnswer(byte[] octets, int length) {
 
     private static final int HEADER_BYTES = 4;
     private static final int ERROR = 0xFF;
 
-    /** In an error packet: the code after the mark, the text after the code. */
+    /** Offset of the code in an error packet, where it follows the marker and precedes the message. */
     private static final int CODE_AT = HEADER_BYTES + 1;
 
     private static final int TEXT_AT = CODE_AT + 2;
 
-    /** In the greeting, behind the version of the protocol. */
+    /** Offset of the server version in the greeting, after the protocol version. */
     private static final int VERSION_AT = HEADER_BYTES + 1;
 
-    /**
-     * Whether so many packets have come whole.
-     *
-     * @throws CheckFailure L7STS with the server's words when the last of them is an error
-     */
+    /** Returns whether the given number of packets has arrived completely. @throws CheckFailure with status L7STS and the server's message if the last of them is an error */
     boolean has(int packets) throws CheckFailure {
         int start = 0;
         for (int packet = 1; packet < packets; packet++) {
@@ -42,7 +35,7 @@ record MySqlAnswer(byte[] octets, int length) {
         return true;
     }
 
-    /** The server's version, as its greeting tells it. */
+    /** Returns the server version from the greeting. */
     String version() {
         int end = VERSION_AT;
         while (end < length && octets[end] != 0) {
@@ -51,7 +44,7 @@ record MySqlAnswer(byte[] octets, int length) {
         return end > VERSION_AT ? text(VERSION_AT, end) : "";
     }
 
-    /** Where the packet that begins there ends; beyond what has come if that is not known yet. */
+    /** Returns the end offset of the packet at {@code start}, or an offset beyond the data if its header is incomplete. */
     private int endOf(int start) {
         if (start + HEADER_BYTES > length) {
             return Integer.MAX_VALUE - HEADER_BYTES;

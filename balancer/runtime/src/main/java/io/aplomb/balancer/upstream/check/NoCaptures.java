@@ -3,7 +3,7 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.expr.facts.Captures;
 import org.jspecify.annotations.Nullable;
 
-/** A check captures nothing. */
+/** Empty captures for checks, which capture nothing. */
 enum NoCaptures implements Captures {
     INSTANCE;
 

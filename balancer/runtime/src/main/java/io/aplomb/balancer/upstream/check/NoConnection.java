@@ -6,7 +6,7 @@ import io.aplomb.balancer.expr.facts.TlsFacts;
 import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A check has no client. */
+/** Placeholder for the client connection, which a check does not have. */
 enum NoConnection implements ConnectionFacts {
     INSTANCE;
 

@@ -18,15 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code option external-check}: a program judges a server, by its exit code (manual 4.2
- * "external-check command", which lists its arguments and variables).
- */
+/** Check for {@code option external-check}, in which a program's exit code determines the server's health. Manual 4.2, "external-check command", lists its arguments and environment variables. */
 final class ProgramCheck {
 
     private static final String NOT_USED = "NOT_USED";
 
-    /** What a process that cannot become the program ends with. */
+    /** Exit code reported if the program cannot be executed. */
     private static final int NOT_STARTED = 255;
 
     private final HealthCheck.Program program;
@@ -45,7 +42,7 @@ final class ProgramCheck {
         this.timeoutMs = timeoutMs;
     }
 
-    /** Runs the program and waits for its end. Blocks. */
+    /** Runs the program and blocks until it exits or times out. */
     CheckResult run() {
         long startNs = System.nanoTime();
         Process process;
@@ -89,7 +86,7 @@ final class ProgramCheck {
         return allowsSetuid ? builder.start() : startUnprivileged(builder);
     }
 
-    /** On a thread of its own: the flag cannot be taken back, and carriers are shared. */
+    /** Starts the program from a new platform thread, because no_new_privs is irreversible and carrier threads are shared. */
     private static Process startUnprivileged(ProcessBuilder builder) throws IOException {
         CompletableFuture<Process> started = new CompletableFuture<>();
         Runnable start =
@@ -109,7 +106,7 @@ final class ProgramCheck {
         }
     }
 
-    /** The JDK would look for the program in this process's own PATH. */
+    /** Searches the configured path for the program; the JDK would search this process's PATH. */
     private String located() {
         String command = program.command();
         if (command.contains("/")) {
@@ -157,14 +154,10 @@ final class ProgramCheck {
         };
     }
 
-    /** An address in two words. */
+    /** An address and a port as separate strings. */
     private record Place(String address, String port) {
 
-        /**
-         * Splits an endpoint.
-         *
-         * @param noPort said of those that have none
-         */
+        /** Splits an endpoint. @param noPort the port text for endpoints without a port */
         static Place of(EndpointSpec endpoint, String noPort) {
             return switch (endpoint) {
                 case EndpointSpec.Inet(IpAddress address, int port) ->

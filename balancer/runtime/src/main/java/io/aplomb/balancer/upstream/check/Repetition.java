@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Does something again and again on a virtual thread of its own, until closed. */
+/** Runs a task repeatedly on its own virtual thread until closed. */
 final class Repetition implements AutoCloseable {
 
     private final Runnable work;
@@ -15,9 +15,7 @@ final class Repetition implements AutoCloseable {
     private volatile boolean closed;
     private final AtomicLong dueNs = new AtomicLong();
 
-    /**
-     * @param delayMs asked after each time, until the next
-     */
+    /** Creates the task. @param delayMs supplies the delay after each run */
     Repetition(Runnable work, LongSupplier delayMs) {
         this.work = work;
         this.delayMs = delayMs;
@@ -31,7 +29,7 @@ final class Repetition implements AutoCloseable {
         return closed;
     }
 
-    /** A pause under way ends after this time at the latest. Any thread. */
+    /** Shortens the current delay to at most the given time. Callable from any thread. */
     void within(long limitMs) {
         Thread waiting = thread;
         long latestNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);

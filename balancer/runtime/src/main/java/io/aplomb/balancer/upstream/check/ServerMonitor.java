@@ -19,10 +19,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks one server again and again, and counts the errors of live traffic where {@code observe}
- * asks for it: then the next check comes at {@code fastinter}.
- */
+/** Checks one server periodically. With {@code observe}, it also counts errors in live traffic; at the error limit, the next check runs after {@code fastinter}. */
 final class ServerMonitor implements TrafficObserver, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
@@ -101,13 +98,13 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
             CheckContext context = new CheckContext(server, checks);
             return new CheckRun(plan, context, checks.dialer(), checks.trace()).run();
         } catch (RuntimeException bug) {
-            // A check that breaks must not leave its server unchecked for ever.
+            // An unexpected exception must not stop the server's checks.
             LOG.error("check of {}/{} failed", backend.name(), server.name(), bug);
             return new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug));
         }
     }
 
-    // Live traffic: event loops call these.
+    // Event loops call the following methods for live traffic.
 
     @Override
     public void connected() {
@@ -128,7 +125,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
         if (settings.observe() != ServerCheck.Observe.LAYER7) {
             return;
         }
-        // Manual 5.2 "observe": 100-499, 501 and 505 are good answers.
+        // Manual 5.2, "observe": 100-499, 501 and 505 are valid responses.
         boolean good = status >= 100 && (status < 500 || status == 501 || status == 505);
         if (good) {
             succeeded();

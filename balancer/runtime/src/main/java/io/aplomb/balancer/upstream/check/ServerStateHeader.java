@@ -6,18 +6,14 @@ import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.base.net.IpAddress;
 
-/** The field by which a server learns how it is seen (manual 4.2 "http-check send-state"). */
+/** The header field that reports the proxy's view of a server to that server (manual 4.2, "http-check send-state"). */
 final class ServerStateHeader {
 
     static final String NAME = "x-haproxy-server-state";
 
     private ServerStateHeader() {}
 
-    /**
-     * The value at this moment.
-     *
-     * @param node the name of this program's node
-     */
+    /** Returns the current field value. @param node the local node name */
     static String of(ServerRuntime server, String node) {
         BackendRuntime backend = server.backendRuntime();
         String value =

@@ -9,20 +9,20 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an AGENT-HELLO frame: HAProxy's SPOE.txt, sections 3.1 and 3.2.5. Pure. */
+/** Parser for an AGENT-HELLO frame (HAProxy's SPOE.txt, sections 3.1 and 3.2.5). */
 final class SpopAnswer {
     private static final int AGENT_HELLO = 101;
     private static final int FLAG_FIN = 1;
     private static final int MIN_FRAME_BYTES = 256;
 
-    /** What our hello offers. */
+    /** The frame size that the check's HELLO frame offers. */
     private static final int MAX_FRAME_BYTES = 16_380;
 
     private static final String INVALID = "invalid frame received";
 
     private SpopAnswer() {}
 
-    /** Null while more has to come. */
+    /** Evaluates the frame, or returns null if it is incomplete. */
     static @Nullable Finding judge(ByteBuffer in) {
         if (in.remaining() < Integer.BYTES
                 || Integer.toUnsignedLong(in.getInt(0)) > in.remaining() - Integer.BYTES) {

@@ -3,12 +3,12 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ok-status}, {@code error-status} and {@code tout-status} arguments. */
+/** Lookup for the arguments of {@code ok-status}, {@code error-status} and {@code tout-status}. */
 final class Statuses {
 
     private Statuses() {}
 
-    /** The status of that code (L7OK, L7RSP ...), or the fallback when none is named. */
+    /** Returns the status with the given code (such as L7OK or L7RSP), or the fallback if there is none. */
     static CheckStatus named(@Nullable String code, CheckStatus fallback) {
         if (code != null) {
             for (CheckStatus status : CheckStatus.values()) {

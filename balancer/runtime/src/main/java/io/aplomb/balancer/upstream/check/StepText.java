@@ -6,14 +6,9 @@ import io.aplomb.balancer.model.CheckStep.Expectation;
 import io.aplomb.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How results name the step they come from, in HAProxy's words.
- *
- * @param number from 1; 0 for the connection that a script without {@code connect} begins with
- * @param scripted whether the steps are {@code tcp-check} rules; others are seldom named
- */
+/** Formatter for the description of a step in check results, in HAProxy's wording. @param number the step number from 1, or 0 for the implicit connection of a script without {@code connect} @param scripted whether the steps are {@code tcp-check} rules; other steps are rarely described */
 record StepText(int number, @Nullable String comment, boolean scripted) {
-    /** Where the connection failed or the time ran out. */
+    /** Describes the step at which the connection failed or timed out. */
     String place(CheckStep step) {
         if (!scripted) {
             return "";
@@ -70,7 +65,7 @@ record StepText(int number, @Nullable String comment, boolean scripted) {
             case Expectation.Octets _ -> "binary";
             case Expectation.OctetsPattern _ -> "binary regex";
             case Expectation.OctetsFormat _ -> "log-format binary";
-            default -> throw new IllegalArgumentException("no tcp-check rule: " + expectation);
+            default -> throw new IllegalArgumentException("not a tcp-check rule: " + expectation);
         };
     }
 

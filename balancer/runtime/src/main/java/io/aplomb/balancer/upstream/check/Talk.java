@@ -11,18 +11,18 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Carries one request of a check and its answer in the form of HTTP/1.1, whatever is spoken. */
+/** Codec that presents one check request and its response as HTTP/1.1, whatever the wire protocol. */
 interface Talk extends AutoCloseable {
-    /** The octets to be sent. */
+    /** Returns the encoded request. */
     byte[] request(HttpHead head, byte[] body);
 
-    /** As {@link CheckConnection#read}. */
+    /** Reads the response in HTTP/1.1 form, with the contract of {@link CheckConnection#read}. */
     int read(CheckConnection connection, byte[] into, int offset) throws IOException, CheckFailure;
 
     @Override
     default void close() {}
 
-    /** Nothing is translated. */
+    /** HTTP/1, which needs no translation. */
     record Http1() implements Talk {
         @Override
         public byte[] request(HttpHead head, byte[] body) {
@@ -45,7 +45,7 @@ interface Talk extends AutoCloseable {
         }
     }
 
-    /** On the first stream of a new connection. */
+    /** HTTP/2, using the first stream of a new connection. */
     record Http2(SingleStream stream) implements Talk {
         @Override
         public byte[] request(HttpHead head, byte[] body) {

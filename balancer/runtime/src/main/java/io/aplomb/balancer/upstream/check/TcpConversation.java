@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The sends and expectations of {@code tcp-check} and of the built-in scripts. */
+/** The send and expect steps of {@code tcp-check} and of the built-in check scripts. */
 final class TcpConversation implements Conversation {
     private static final HexFormat DIGITS = HexFormat.of().withUpperCase();
 
@@ -42,7 +42,7 @@ final class TcpConversation implements Conversation {
                             send.binary()
                                     ? binary(send.data())
                                     : Octets.of(send.data().render(context));
-                    default -> throw new IllegalArgumentException("no tcp-check send: " + step);
+                    default -> throw new IllegalArgumentException("not a tcp-check send step: " + step);
                 });
         length = 0;
     }
@@ -68,7 +68,7 @@ final class TcpConversation implements Conversation {
                 decide(step, text, true), new Finding(CheckStatus.L7_RESPONSE, 0, ""));
     }
 
-    /** Null while more has to come. */
+    /** Evaluates the expectation, or returns null if more data is needed. */
     private @Nullable Finding decide(CheckStep.Expect step, StepText text, boolean isFinal)
             throws CheckFailure {
         if (step.expectation() instanceof Expectation.MySqlPackets(int packets)) {

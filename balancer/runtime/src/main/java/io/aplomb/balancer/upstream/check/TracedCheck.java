@@ -4,7 +4,7 @@ import io.aplomb.balancer.observability.trace.Trace;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
 
-/** A step or the result of a server's check in a trace. */
+/** Trace subject for a step or the result of a server's check. */
 record TracedCheck(ServerRuntime server, String text, String details) implements Trace.Subject {
 
     @Override

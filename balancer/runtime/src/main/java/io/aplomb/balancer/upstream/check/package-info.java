@@ -1,7 +1,4 @@
-/**
- * Health checks: one virtual thread per checked server, in blocking style, so that a check's script
- * reads as it runs. What a result means is decided by {@code io.aplomb.proxy.health}.
- */
+/** Health checks. Each checked server has a virtual thread that executes its script with blocking I/O. The {@code health} package interprets the results. */
 @NullMarked
 package io.aplomb.balancer.upstream.check;
 

@@ -2,28 +2,28 @@ package io.aplomb.balancer.upstream.dns;
 
 import java.util.List;
 
-/** What came of a question. */
+/** Result of a DNS query. */
 sealed interface Answer {
 
-    /** At least one record. */
+    /** A successful result with at least one record. */
     record Records(List<Found> found) implements Answer {
         public Records {
             found = List.copyOf(found);
         }
     }
 
-    /** None, and why. */
+    /** A result without records. */
     record Failure(Problem problem) implements Answer {}
 
-    /** Why there is no record, on which its {@code hold} depends. */
+    /** Reason for the absence of records, which selects the {@code hold} period. */
     enum Problem {
-        /** There is no such name. */
+        /** The name does not exist (NXDOMAIN). */
         ABSENT,
         REFUSED,
         TIMEOUT,
-        /** The name has no such record. */
+        /** The name has no record of the requested type. */
         EMPTY,
-        /** The name server failed. */
+        /** Any other name server error. */
         OTHER
     }
 }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Asks a {@code resolvers} section once, for a thread that may wait. */
+/** One-off blocking lookup through a {@code resolvers} section. */
 public final class BlockingLookup {
 
     private BlockingLookup() {}
 
-    /** All addresses of a host, of both families; none when the section's timeouts are over. */
+    /** Returns all IPv4 and IPv6 addresses of a host; empty if the section's timeouts expire. */
     public static List<IpAddress> addresses(Resolvers section, String host) {
         EventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(

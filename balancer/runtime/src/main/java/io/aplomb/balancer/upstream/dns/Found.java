@@ -3,13 +3,13 @@ package io.aplomb.balancer.upstream.dns;
 import io.aplomb.base.net.IpAddress;
 import java.util.List;
 
-/** What one record says. */
+/** Data of one DNS record. */
 sealed interface Found {
 
-    /** What a record stays the same by, when an answer changes what else it says. */
+    /** Returns the key that identifies the record across responses in which its other data changes. */
     Object identity();
 
-    /** Of an A or AAAA record. */
+    /** An A or AAAA record. */
     record Address(IpAddress address) implements Found {
         @Override
         public Object identity() {
@@ -17,12 +17,7 @@ sealed interface Found {
         }
     }
 
-    /**
-     * Of an SRV record.
-     *
-     * @param weight 0 to 65535
-     * @param additional the addresses of its target that came with it
-     */
+    /** An SRV record. @param weight 0 to 65535 @param additional the target's addresses from the additional section */
     record Service(String target, int port, int weight, List<IpAddress> additional)
             implements Found {
         public Service {

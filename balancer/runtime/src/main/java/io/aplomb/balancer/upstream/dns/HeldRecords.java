@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The records that count for one question: the last good answer outlives a missing record and an
- * error as long as {@code hold} says. Times are milliseconds of a monotonic clock.
- */
+/** The currently valid records for one question. Records that disappear from responses, and the last good response after an error, stay valid for their {@code hold} periods. Times are monotonic milliseconds. */
 final class HeldRecords {
 
     private record Seen(Found found, long atMs) {}
@@ -20,10 +17,10 @@ final class HeldRecords {
     private long lastGoodMs;
     private Answer.@Nullable Problem problem;
 
-    /** What was lost comes back only with a good answer, not with an error that is held longer. */
+    /** Stays set until a good response arrives; an error with a longer hold period does not revive the records. */
     private boolean lost;
 
-    /** Errors are held from now on, though nothing good was heard yet. */
+    /** Creates an empty set. Hold periods count from now, as if a good response had just arrived. */
     HeldRecords(Hold hold, long nowMs) {
         this.hold = hold;
         this.lastGoodMs = nowMs;
@@ -50,17 +47,17 @@ final class HeldRecords {
         }
     }
 
-    /** Those that count now. */
+    /** Returns the records that are valid at the given time. */
     List<Found> at(long nowMs) {
         return isLost(nowMs) ? List.of() : records.values().stream().map(Seen::found).toList();
     }
 
-    /** Whether an error has outlasted its hold. */
+    /** Returns whether an error has outlasted its hold period. */
     boolean isLost(long nowMs) {
         return lost || (problem != null && nowMs - lastGoodMs >= holdMs(problem));
     }
 
-    /** The error heard since the last good answer. */
+    /** Returns the latest error since the last good response. */
     Optional<Answer.Problem> problem() {
         return Optional.ofNullable(problem);
     }

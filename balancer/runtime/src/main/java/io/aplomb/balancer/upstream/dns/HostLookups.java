@@ -11,14 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The addresses that rules look up ({@code do-resolve}). A good answer is used again while it is
- * valid, and who asks for what is being asked for waits for the same answer. On the event loop of
- * its section only.
- */
+/** Address lookups for {@code do-resolve} rules. Successful results are cached while valid, and concurrent lookups of the same name share one query. Confined to the section's event loop. */
 final class HostLookups {
 
-    /** Clients may choose the names, so what is kept of them has a bound. */
+    /** Bounds the cache, because clients may control the names. */
     private static final int MAX_KNOWN = 4_096;
 
     private final Inquirer inquirer;
@@ -43,7 +39,7 @@ final class HostLookups {
         this.nowMs = nowMs;
     }
 
-    /** The address, or null when there is none, perhaps at once. */
+    /** Passes the address, or null if there is none, to the callback, possibly before returning. */
     void find(String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
         Wanted wanted = new Wanted(host.toLowerCase(Locale.ROOT), v4First);
         Known held = known.get(wanted);
@@ -60,7 +56,7 @@ final class HostLookups {
         ask(wanted, Question.Type.families(v4First));
     }
 
-    /** Those who still wait hear that there is no address. */
+    /** Completes all pending lookups with null. */
     void abandon() {
         List.copyOf(waiting.keySet()).forEach(wanted -> found(wanted, null));
     }
@@ -93,7 +89,7 @@ final class HostLookups {
 
     private void found(Wanted wanted, @Nullable IpAddress address) {
         if (address != null) {
-            // Anew, so that the eldest goes first.
+            // Reinsert the entry so that the oldest is evicted first.
             known.remove(wanted);
             known.put(wanted, new Known(address, nowMs.getAsLong() + validMs));
         }

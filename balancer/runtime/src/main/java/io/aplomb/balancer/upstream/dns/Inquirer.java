@@ -20,10 +20,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/**
- * Asks the name servers of one section, all at once: the first good answer counts, and otherwise
- * the last bad one (manual 5.3.1). On its event loop only.
- */
+/** DNS client that queries all name servers of a section in parallel. The first good response wins, otherwise the last bad one (manual 5.3.1). Confined to its event loop. */
 final class Inquirer implements AutoCloseable {
 
     private final Resolvers section;
@@ -48,7 +45,7 @@ final class Inquirer implements AutoCloseable {
         return servers;
     }
 
-    /** The answer and who gave it come later, on the event loop; without name servers never. */
+    /** Sends a query. The callback later receives the result and the responding server on the event loop. It is never called if the section has no name servers. */
     void ask(Question question, BiConsumer<Answer, NameServerFigures> then) {
         if (servers.isEmpty()) {
             return;
@@ -56,7 +53,7 @@ final class Inquirer implements AutoCloseable {
         try {
             new Inquiry(question, then).send();
         } catch (IllegalArgumentException noHostName) {
-            // Clients and SRV records can name anything.
+            // Names from clients and SRV records may be invalid.
             loop.execute(() -> then.accept(new Answer.Failure(Problem.OTHER), servers.getFirst()));
         }
     }
@@ -66,7 +63,7 @@ final class Inquirer implements AutoCloseable {
         netty.close();
     }
 
-    /** One question on its way. */
+    /** One query in progress. */
     private final class Inquiry {
 
         private final Question question;
@@ -113,7 +110,7 @@ final class Inquirer implements AutoCloseable {
                     send();
                     return;
                 }
-                // A name without addresses of one family is asked for the other.
+                // Not a failure: the other address family is queried next.
                 if (problem != Problem.EMPTY) {
                     server.countFailed();
                 }
@@ -170,7 +167,7 @@ final class Inquirer implements AutoCloseable {
                     InetAddress.getByAddress(server.server().address().toBytes()),
                     server.server().port());
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("an IP address has 4 or 16 octets", impossible);
+            throw new IllegalStateException("an IP address has 4 or 16 bytes", impossible);
         }
     }
 }

@@ -14,11 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * What is known of names: from answers and the time to the places of servers. It says what to ask:
- * for the preferred family of a host, and for the other while that fails (manual 5.3.1). The
- * targets of SRV records are asked for likewise, unless their addresses came along.
- */
+/** Resolution state of the server names of a section, which derives server addresses from responses and the time. It also determines what to query: a host's preferred address family, and the other while that fails (manual 5.3.1). SRV targets are queried in the same way unless the response included their addresses. */
 final class KnownNames {
     private final Hold hold;
     private final Set<Wanted> wanted = new LinkedHashSet<>();
@@ -30,12 +26,12 @@ final class KnownNames {
         this.hold = hold;
     }
 
-    /** A name of the configuration. */
+    /** Registers a name from the configuration. */
     void want(String name, Liking liking) {
         wanted.add(new Wanted(name, liking));
     }
 
-    /** All that is to be asked, again and again. */
+    /** Returns all questions to be sent periodically. */
     Set<Question> questions(long nowMs) {
         Set<Question> all = new LinkedHashSet<>();
         for (Wanted each : wanted) {
@@ -63,7 +59,7 @@ final class KnownNames {
         return problem(both.getFirst()).isPresent() ? both : both.subList(0, 1);
     }
 
-    /** An answer that nobody waits for any more changes nothing. */
+    /** Records a result, ignoring it if the question is no longer needed. */
     void hear(Question question, Answer answer, long nowMs) {
         HeldRecords records = held.get(question);
         if (records != null) {
@@ -71,11 +67,7 @@ final class KnownNames {
         }
     }
 
-    /**
-     * Where the servers of a name can be, with the record that leads to each place.
-     *
-     * @return nothing while it is not known whether there are any; none once the name is lost
-     */
+    /** Returns the addresses available to the servers of a name, each with the record that it came from. @return an empty optional while the result is unknown; an empty map once the name is lost */
     Optional<Map<Spot, Found>> places(String name, Liking liking, long nowMs) {
         Map<Spot, Found> places = new LinkedHashMap<>();
         for (Found found : found(questions(name, liking), nowMs)) {
@@ -94,7 +86,7 @@ final class KnownNames {
         return unknown ? Optional.empty() : Optional.of(places);
     }
 
-    /** Why a name without places is lost; nothing for one that has some. */
+    /** Returns the error for which a name is lost, or empty if it is not lost. */
     Optional<Answer.Problem> problem(String name, Liking liking, long nowMs) {
         List<Question> decisive = questions(name, liking);
         return areLost(decisive, nowMs) ? problem(decisive.getLast()) : Optional.empty();
@@ -104,10 +96,7 @@ final class KnownNames {
         return Optional.ofNullable(held.get(question)).flatMap(HeldRecords::problem);
     }
 
-    /**
-     * A target's addresses may cease to come along; its server stays until they have been asked
-     * for.
-     */
+    /** Returns whether an SRV target is still unresolved. If responses stop including a target's addresses, its server stays until they have been queried. */
     private boolean awaitsTarget(String name, Liking liking, long nowMs) {
         return services(name, nowMs).stream()
                 .anyMatch(
@@ -126,7 +115,7 @@ final class KnownNames {
         return addresses.max(Comparator.comparingInt(liking::score));
     }
 
-    /** Whether the name, or every host its services are on, has outlasted its hold. */
+    /** Returns whether the name, or every SRV target of it, has outlasted its hold period. */
     private boolean isLost(String name, Liking liking, long nowMs) {
         List<Found.Service> services = services(name, nowMs);
         return services.isEmpty()

@@ -5,10 +5,10 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import java.util.List;
 
-/** Which of several addresses a server prefers (manual 5.2 "resolve-prefer", "resolve-net"). */
+/** A server's preference among several addresses (manual 5.2, "resolve-prefer" and "resolve-net"). */
 record Liking(boolean v4, List<IpNetwork> networks) {
 
-    /** More than the network and all that {@link Seating} adds. */
+    /** Outweighs the network score plus everything that {@link Seating} adds. */
     private static final int FAMILY = 8;
 
     private static final int NETWORK = 4;
@@ -17,7 +17,7 @@ record Liking(boolean v4, List<IpNetwork> networks) {
         return new Liking(naming.prefersV4(), naming.networks());
     }
 
-    /** Higher is better; a multiple of four. */
+    /** Returns a multiple of four; higher is better. */
     int score(IpAddress address) {
         int family = address.v6() == v4 ? 0 : FAMILY;
         boolean near = networks.stream().anyMatch(network -> network.contains(address));

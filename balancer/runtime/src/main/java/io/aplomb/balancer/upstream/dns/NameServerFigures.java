@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** What was sent to a name server and what came of it. Any thread. */
+/** Counters of the queries to one name server and their results. Thread-safe. */
 public final class NameServerFigures {
 
     private final NameServer server;
@@ -17,7 +17,7 @@ public final class NameServerFigures {
         this.server = server;
     }
 
-    /** All at zero. */
+    /** Creates zeroed counters for each name server of the section. */
     static List<NameServerFigures> of(Resolvers section) {
         return section.nameServers().stream().map(NameServerFigures::new).toList();
     }
@@ -38,7 +38,7 @@ public final class NameServerFigures {
         failed.incrementAndGet();
     }
 
-    /** Questions that no name server could answer, this one being the last to say so. */
+    /** Returns the number of queries that failed on all name servers, with this one responding last. */
     public long failed() {
         return failed.get();
     }

@@ -23,10 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Looks the names of servers up as long as a configuration is in force, on a thread of its own, and
- * moves the servers after them. Its methods may be called from any thread.
- */
+/** Resolves server names on a dedicated thread while a configuration is active, and updates the servers' addresses. Thread-safe. */
 public final class NameWatch implements AutoCloseable {
 
     private final @Nullable EventLoopGroup group;
@@ -34,7 +31,7 @@ public final class NameWatch implements AutoCloseable {
 
     private final Map<Resolvers, List<NameServerFigures>> figures = new LinkedHashMap<>();
 
-    /** Who shares addresses: the servers of a backend with the same name. */
+    /** Key of the servers that share addresses: those of one backend with the same host name. */
     private record Family(String backend, String name, Resolvers resolvers) {}
 
     private NameWatch(
@@ -72,11 +69,7 @@ public final class NameWatch implements AutoCloseable {
         sections.values().forEach(SectionWatch::start);
     }
 
-    /**
-     * Begins to ask, if any server or rule has {@code resolvers}.
-     *
-     * @param former whose counters go on, for sections that are the same
-     */
+    /** Starts resolving if any server or rule uses {@code resolvers}. @param former the previous instance, whose counters carry over for unchanged sections */
     public static NameWatch start(
             RunningProxies proxies, ServerControl control, @Nullable NameWatch former) {
         return new NameWatch(proxies, control, former == null ? Map.of() : former.figures);
@@ -104,31 +97,26 @@ public final class NameWatch implements AutoCloseable {
         return bySection;
     }
 
-    /**
-     * Asks for the address of a host.
-     *
-     * @param section of a rule of the configuration
-     * @param then hears it, or null when there is none; on another thread
-     */
+    /** Resolves a host name asynchronously. @param section the section that a rule of this configuration names @param then receives the address, or null if there is none, normally on another thread */
     public void lookUp(
             Resolvers section, String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
         SectionWatch watch = sections.get(section);
         if (watch == null) {
-            // A request that began before a reload asks for what is not there any more.
+            // A request that started before a reload refers to a section that no longer exists.
             then.accept(null);
         } else {
             watch.lookUp(host, v4First, then);
         }
     }
 
-    /** The sections, with their name servers. */
+    /** Returns the name server metrics by section name. */
     public Map<String, List<NameServerFigures>> figures() {
         Map<String, List<NameServerFigures>> all = new LinkedHashMap<>();
         figures.forEach((section, servers) -> all.put(section.name(), servers));
         return all;
     }
 
-    /** Asks no more; returns at once. */
+    /** Stops resolving without waiting. */
     @Override
     public void close() {
         if (group != null && !group.isShuttingDown()) {

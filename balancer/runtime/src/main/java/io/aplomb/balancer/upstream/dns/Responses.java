@@ -13,13 +13,13 @@ import io.netty.handler.codec.dns.DnsSection;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads what name servers say. */
+/** Parser for DNS responses. */
 final class Responses {
 
     private static final int V4_OCTETS = 4;
     private static final int V6_OCTETS = 16;
 
-    /** Priority, weight and port of an SRV record (RFC 2782). */
+    /** Combined size of the priority, weight and port of an SRV record (RFC 2782). */
     private static final int SERVICE_OCTETS = 6;
 
     private Responses() {}
@@ -46,7 +46,7 @@ final class Responses {
         return new Answer.Records(found);
     }
 
-    /** A record that cannot be read is none. */
+    /** Adds a record, ignoring it if it is malformed. */
     private static void add(
             ByteBuf content, Question.Type type, DnsResponse response, List<Found> found) {
         int length = content.readableBytes();
@@ -68,8 +68,8 @@ final class Responses {
         int port = content.readUnsignedShort();
         try {
             String target = DefaultDnsRecordDecoder.decodeName(content);
-            // RFC 2782: a single dot says that the service is not offered. The name goes
-            // into logs and state files, so it has to be one.
+            // RFC 2782: a single dot means that the service is not offered. The name also appears
+            // in logs and state files, so it must be valid.
             if (target.matches("[\\w-][\\w.-]*")) {
                 found.add(
                         new Found.Service(
@@ -79,11 +79,11 @@ final class Responses {
                                 additional(response, target)));
             }
         } catch (CorruptedFrameException unreadable) {
-            // As if it were not there.
+            // Ignore the malformed record.
         }
     }
 
-    /** RFC 2782 urges name servers to send the addresses of targets along. */
+    /** Returns the target's addresses from the additional section, which RFC 2782 recommends sending. */
     private static List<IpAddress> additional(DnsResponse response, String target) {
         List<Found> found = new ArrayList<>();
         for (int i = 0; i < response.count(DnsSection.ADDITIONAL); i++) {

@@ -9,7 +9,7 @@ import io.aplomb.balancer.model.TcpAction;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The {@code resolvers} sections that rules ask. */
+/** Finds the {@code resolvers} sections that {@code do-resolve} rules use. */
 final class RuleSections {
 
     private RuleSections() {}

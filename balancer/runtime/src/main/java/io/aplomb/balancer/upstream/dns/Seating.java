@@ -7,23 +7,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives the servers that share a name their places. Who has a good place keeps it; two have the
- * same one only where that is allowed (manual 5.2 "resolve-opts").
- */
+/** Assigns addresses to the servers that share a host name. A server keeps its address unless a better one is available. Two servers share an address only if that is allowed (manual 5.2, "resolve-opts"). */
 final class Seating {
 
-    /** Less than what {@link Liking#score} tells apart. */
+    /** Smaller than the step between two values of {@link Liking#score}. */
     private static final int FREE = 2;
 
     private static final int OWN = 1;
 
-    /**
-     * Someone who wants a place.
-     *
-     * @param present where it is, if anywhere
-     * @param shares whether it takes a place that another has
-     */
+    /** A server that needs an address. @param present its current address, or null @param shares whether it accepts an address that another server has */
     record Guest(@Nullable Spot present, Liking liking, boolean shares) {}
 
     private final Collection<Spot> places;
@@ -33,7 +25,7 @@ final class Seating {
         this.places = places;
     }
 
-    /** The place of each, null for those who get none. */
+    /** Returns the address of each server, or null for a server that gets none. */
     static List<@Nullable Spot> seat(List<Guest> guests, Collection<Spot> places) {
         Seating seating = new Seating(places);
         List<@Nullable Spot> seats = new ArrayList<>();

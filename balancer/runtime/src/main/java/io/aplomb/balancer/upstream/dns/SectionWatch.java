@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for the names that are looked up by one {@code resolvers} section, on its event loop. */
+/** Resolves the names that use one {@code resolvers} section, on that section's event loop. */
 final class SectionWatch implements AutoCloseable {
 
     private final Resolvers section;
@@ -42,7 +42,7 @@ final class SectionWatch implements AutoCloseable {
         families.forEach(family -> names.want(family.name(), family.liking()));
     }
 
-    /** Begins to ask for the names of servers. */
+    /** Starts the periodic resolution of server names. */
     void start() {
         if (families.isEmpty()) {
             return;
@@ -52,7 +52,7 @@ final class SectionWatch implements AutoCloseable {
                         this::askAll, 0, section.resolveMs(), TimeUnit.MILLISECONDS);
     }
 
-    /** The address of a host, or null when there is none, once it is known; from any thread. */
+    /** Resolves a host and passes the address, or null, to the callback. Callable from any thread. */
     void lookUp(String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
         try {
             loop.execute(
@@ -94,7 +94,7 @@ final class SectionWatch implements AutoCloseable {
         families.forEach(family -> family.follow(names, from, now));
     }
 
-    /** What is still on its way is not listened to. */
+    /** Stops resolving; responses to pending queries are ignored. */
     @Override
     public void close() {
         closed = true;

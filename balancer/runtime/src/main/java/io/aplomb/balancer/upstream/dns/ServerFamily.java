@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The servers of a backend that have one name, and so divide its addresses between them. */
+/** The servers of a backend that share a host name and divide its addresses among themselves. */
 final class ServerFamily {
 
     private static final int WEIGHT_STEP = 256;
@@ -37,19 +37,12 @@ final class ServerFamily {
         return name;
     }
 
-    /**
-     * The first one's: it says which family is asked for, and chooses among those of a service's
-     * host.
-     */
+    /** Returns the first server's preference, which selects the address family to query and the address of an SRV target. */
     Liking liking() {
         return Liking.of(naming(servers.getFirst()));
     }
 
-    /**
-     * Moves the servers to where the name is now; those that find no place are set aside.
-     *
-     * @param from who has just answered
-     */
+    /** Moves the servers to the name's current addresses. Servers left without an address enter maintenance. @param from the name server that just responded */
     void follow(KnownNames names, NameServerFigures from, long nowMs) {
         String missing =
                 ServerName.isService(name) ? "entry removed from SRV record" : "No IP for server ";
@@ -82,7 +75,7 @@ final class ServerFamily {
         }
     }
 
-    /** In HAProxy's words. */
+    /** Returns HAProxy's message for the error. */
     private static String text(Problem problem) {
         return switch (problem) {
             case ABSENT -> "DNS NX status";
@@ -165,7 +158,7 @@ final class ServerFamily {
             server.serviceHost(service.target());
         }
         if (!naming(server).keepsWeight() && !server.backendRuntime().part().hasFixedWeights()) {
-            // From 0..65535 to 0..256, so that only 0 becomes 0, as HAProxy does it.
+            // Scale 0..65535 to 0..256 as HAProxy does, so that only 0 maps to 0.
             control.change(
                     server, health -> health.weigh(Math.ceilDiv(service.weight(), WEIGHT_STEP)));
         }

@@ -2,9 +2,5 @@ package io.aplomb.balancer.upstream.dns;
 
 import io.aplomb.base.net.IpAddress;
 
-/**
- * Where a server can be.
- *
- * @param port 0 for the one of the server's line
- */
+/** An address that can be assigned to a server. @param port 0 for the server's configured port */
 record Spot(IpAddress address, int port) {}

@@ -2,9 +2,7 @@ package io.aplomb.balancer.upstream.dns;
 
 import java.util.Locale;
 
-/**
- * What is counted of a name server, in the order of {@code show resolvers} (management manual 9.3).
- */
+/** The counters of a name server, in the order of {@code show resolvers} (management guide 9.3). */
 public enum Tally {
     SENT,
     SND_ERROR,
@@ -22,7 +20,7 @@ public enum Tally {
     TRUNCATED,
     OUTDATED;
 
-    /** As it is shown. */
+    /** Returns the displayed name. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

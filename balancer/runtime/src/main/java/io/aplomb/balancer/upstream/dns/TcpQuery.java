@@ -21,7 +21,7 @@ import io.netty.util.concurrent.Promise;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** One question on a connection of its own (RFC 7766). On the event loop of the section. */
+/** One DNS query over its own TCP connection (RFC 7766). Confined to the section's event loop. */
 final class TcpQuery extends ChannelInboundHandlerAdapter {
     private final DnsQuestion question;
     private final InetSocketAddress server;
@@ -33,7 +33,7 @@ final class TcpQuery extends ChannelInboundHandlerAdapter {
         this.answer = loop.newPromise();
     }
 
-    /** As {@code DnsNameResolver.query}: whoever listens releases the response. */
+    /** Sends the query. As with {@code DnsNameResolver.query}, the caller must release the response. */
     static Future<AddressedEnvelope<DnsResponse, InetSocketAddress>> ask(
             EventLoop loop, InetSocketAddress server, DnsQuestion question, long timeoutMs) {
         TcpQuery query = new TcpQuery(loop, server, question);

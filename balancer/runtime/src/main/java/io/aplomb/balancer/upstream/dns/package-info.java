@@ -1,7 +1,4 @@
-/**
- * Names of servers looked up while the program runs (manual 5.3): what is known of names and who
- * gets which address is pure, {@link io.aplomb.balancer.upstream.dns.NameWatch} asks and applies.
- */
+/** Runtime resolution of server names (manual 5.3). The resolution state and the address assignment perform no I/O; {@link io.aplomb.balancer.upstream.dns.NameWatch} sends the queries and applies the results. */
 @NullMarked
 package io.aplomb.balancer.upstream.dns;
 

@@ -1,15 +1,15 @@
 package io.aplomb.balancer.upstream.health;
 
-/** Why a server is set aside whatever its checks say. */
+/** Reasons for taking a server out of rotation regardless of its checks. */
 public enum AdminMode {
-    /** {@code set server ... state maint}, {@code disable server}, or {@code disabled}. */
+    /** Set by {@code set server ... state maint}, {@code disable server} or {@code disabled}. */
     FORCED_MAINT,
-    /** The server it tracks is in maintenance. */
+    /** The tracked server is in maintenance. */
     INHERITED_MAINT,
-    /** Its name does not resolve. */
+    /** The server's name does not resolve. */
     RESOLUTION_MAINT,
-    /** {@code set server ... state drain}. */
+    /** Set by {@code set server ... state drain}. */
     FORCED_DRAIN,
-    /** The server it tracks is drained. */
+    /** The tracked server is draining. */
     INHERITED_DRAIN
 }

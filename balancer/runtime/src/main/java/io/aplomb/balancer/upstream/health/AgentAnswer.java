@@ -1,18 +1,14 @@
 package io.aplomb.balancer.upstream.health;
 
-/** How an agent check ended. */
+/** Outcome of an agent check. */
 public sealed interface AgentAnswer {
 
-    /**
-     * A line was read.
-     *
-     * @param text without its end
-     */
+    /** A complete line was read. @param text the line without its terminator */
     record Line(String text, long durationMs) implements AgentAnswer {}
 
-    /** Some words, but the connection ended before their line did. */
+    /** The connection closed in the middle of a line. */
     record Incomplete(long durationMs) implements AgentAnswer {}
 
-    /** There is no agent, or it said nothing: the server's state stays what it is. */
+    /** The agent was unreachable or sent nothing; the server's state is unchanged. */
     record Failure(CheckResult result) implements AgentAnswer {}
 }

@@ -3,17 +3,7 @@ package io.aplomb.balancer.upstream.health;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an agent says: words between blanks and commas, in any order, the last one of each kind
- * counts (manual 5.2 "agent-check").
- *
- * @param health "up", "down", "stopped" or "fail" as it was written
- * @param admin "ready", "drain" or "maint" in lower case
- * @param weight a percentage
- * @param maxConn what follows "maxconn:"
- * @param error the first word that means nothing
- * @param description what follows a sharp, or empty
- */
+/** Parsed agent reply: tokens separated by spaces, tabs or commas, in any order. The last token of each kind wins (manual 5.2, "agent-check"). @param health "up", "down", "stopped" or "fail", in its original case @param admin "ready", "drain" or "maint", in lower case @param weight a percentage @param maxConn the value after "maxconn:" @param error the first unrecognized token @param description the text after '#', or empty */
 record AgentLine(
         @Nullable String health,
         @Nullable String admin,
@@ -24,7 +14,7 @@ record AgentLine(
 
     private static final String MAX_CONN = "maxconn:";
 
-    /** Reads a line, without its end. */
+    /** Parses a line without its terminator. */
     static AgentLine parse(String line) {
         String health = null;
         String admin = null;
@@ -74,7 +64,7 @@ record AgentLine(
         return end;
     }
 
-    /** Behind the sharp and the blanks that follow it. */
+    /** Returns the text after '#' and any following whitespace. */
     private static String description(String line, int sharp) {
         int start = sharp + 1;
         while (start < line.length() && (line.charAt(start) == ' ' || line.charAt(start) == '\t')) {
@@ -87,11 +77,7 @@ record AgentLine(
         return "up".equalsIgnoreCase(health);
     }
 
-    /**
-     * What the statistics tell of it.
-     *
-     * @param warning why a weight or limit was not granted
-     */
+    /** Returns the check result shown in the statistics. @param warning the reason why a weight or limit was rejected, or null */
     CheckResult result(@Nullable String warning, long durationMs) {
         String odd = error == null ? warning : error;
         if (health == null) {
@@ -101,7 +87,7 @@ record AgentLine(
             }
             return new CheckResult(CheckStatus.CHECKED, 0, durationMs, words);
         }
-        // Why a server is down matters most; else there is room for what was wrong with the line.
+        // The reason for being down takes priority; otherwise report any error in the line.
         boolean own = !description.isEmpty() && !(saysUp() && odd != null);
         String why = own || odd == null ? description : odd;
         return new CheckResult(

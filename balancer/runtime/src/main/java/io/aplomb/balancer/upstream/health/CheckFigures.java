@@ -1,14 +1,6 @@
 package io.aplomb.balancer.upstream.health;
 
-/**
- * How one of the two checks of a server stands: its health check or its agent check.
- *
- * @param configured whether the configuration asks for it
- * @param enabled whether an administrator lets it run
- * @param paused by maintenance
- * @param health the counter: 0 to rise + fall - 1, up from rise on
- * @param last its last result, without the words while the next one is in progress
- */
+/** Immutable snapshot of a server's health check or agent check. @param configured whether the configuration defines the check @param enabled whether it is administratively enabled @param paused whether maintenance has paused it @param health counter from 0 to rise + fall - 1; the server is up at rise and above @param last the last result, without its info text while the next check is in progress */
 public record CheckFigures(
         boolean agent,
         boolean configured,
@@ -26,22 +18,22 @@ public record CheckFigures(
     public static final int PAUSED = 0x08;
     private static final int AGENT = 0x10;
 
-    /** Whether statistics show its columns. */
+    /** Returns whether the statistics show the check's columns. */
     public boolean isShown() {
         return enabled && !paused;
     }
 
-    /** The column {@code check_status}: "L7OK", with an asterisk while the next one runs. */
+    /** Returns the {@code check_status} column, such as "L7OK", with an asterisk while a check is running. */
     public String statusText() {
         return (inProgress ? "* " : "") + last.status().code();
     }
 
-    /** {@code srv_check_result}: 0 unknown, 1 neutral, 2 failed, 3 passed, 4 conditionally. */
+    /** Returns {@code srv_check_result}: 0 unknown, 1 neutral, 2 failed, 3 passed, 4 conditionally passed. */
     public int resultNumber() {
         return inProgress ? 0 : last.status().verdict().ordinal();
     }
 
-    /** {@code srv_check_state} and {@code srv_agent_state} (management manual 9.3). */
+    /** Returns {@code srv_check_state} or {@code srv_agent_state} (management guide 9.3). */
     public int stateBits() {
         return (inProgress ? IN_PROGRESS : 0)
                 | (configured ? CONFIGURED : 0)
@@ -58,7 +50,7 @@ public record CheckFigures(
         return health == rise + fall - 1;
     }
 
-    /** "1/3" of what is left until the server changes. */
+    /** Returns the counter relative to fall (when up) or rise (when down), such as "1/3". */
     String count() {
         return isUp() ? "%d/%d".formatted(health - rise + 1, fall) : health + "/" + rise;
     }

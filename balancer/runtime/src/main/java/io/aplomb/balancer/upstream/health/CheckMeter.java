@@ -2,10 +2,7 @@ package io.aplomb.balancer.upstream.health;
 
 import io.aplomb.balancer.model.ServerCheck;
 
-/**
- * Counts one check of a server. A failure takes one away, and all below rise; a success adds one,
- * and jumps to the top at rise. Under the owner's lock.
- */
+/** Rise/fall counter of one check of a server. A failure decrements it, and it drops to 0 once below rise. A success increments it, and it jumps to the maximum at rise. Guarded by the owner's lock. */
 final class CheckMeter {
 
     private final boolean agent;
@@ -17,7 +14,7 @@ final class CheckMeter {
     private int health;
     private CheckResult last = CheckResult.NONE;
 
-    /** Up at the start, and down with the first failure. */
+    /** Creates a counter that is up but goes down on the first failure. */
     CheckMeter(boolean agent, boolean configured, int rise, int fall) {
         this.agent = agent;
         this.configured = configured;
@@ -27,7 +24,7 @@ final class CheckMeter {
         this.health = rise;
     }
 
-    /** Goes on where the meter of the same check stood before a reload. */
+    /** Takes over the state of the same check from before a reload. */
     void continueFrom(CheckMeter previous) {
         last = previous.last;
         enabled = configured && (!previous.configured || previous.enabled);
@@ -40,11 +37,7 @@ final class CheckMeter {
         }
     }
 
-    /**
-     * Is enabled or disabled as a state file says.
-     *
-     * @return false, with nothing changed, when the configuration has added or dropped it since
-     */
+    /** Enables or disables the check according to a state file. @return false, without any change, if the check has since been added to or removed from the configuration */
     boolean restore(int stateBits) {
         if (configured != ((stateBits & CheckFigures.CONFIGURED) != 0)) {
             return false;
@@ -65,7 +58,7 @@ final class CheckMeter {
         return enabled;
     }
 
-    /** Nothing happens to one that is not configured. */
+    /** Enables or disables the check. An unconfigured check stays disabled. */
     void enable(boolean on) {
         enabled = on && configured;
     }
@@ -79,7 +72,7 @@ final class CheckMeter {
         inProgress = false;
     }
 
-    /** Notes a result; whether the status is another one than before. */
+    /** Records a result and returns whether the status changed. */
     boolean ended(CheckResult result) {
         inProgress = false;
         boolean changed = last.status() != result.status();
@@ -99,7 +92,7 @@ final class CheckMeter {
         return rise + fall - 1;
     }
 
-    /** How it stands before its first result. */
+    /** Sets the initial counter value. */
     void begin(ServerCheck.Start start) {
         health =
                 switch (start) {
@@ -122,7 +115,7 @@ final class CheckMeter {
         health = value;
     }
 
-    /** Whether the counter moved. */
+    /** Updates the counter and returns whether it changed. */
     boolean countFailure() {
         if (health == 0) {
             return false;
@@ -134,7 +127,7 @@ final class CheckMeter {
         return true;
     }
 
-    /** Whether the counter moved. */
+    /** Updates the counter and returns whether it changed. */
     boolean countSuccess() {
         if (health >= top()) {
             return false;

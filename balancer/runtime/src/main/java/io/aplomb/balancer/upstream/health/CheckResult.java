@@ -1,20 +1,14 @@
 package io.aplomb.balancer.upstream.health;
 
-/**
- * The end of one check.
- *
- * @param code the status of an HTTP answer, or 0
- * @param durationMs from its start, or -1 if none is known
- * @param info what the peer or the system said ("Connection refused", "Not Found"), or empty
- */
+/** Result of one check. @param code the HTTP status, or 0 @param durationMs duration of the check, or -1 if unknown @param info message from the peer or the system ("Connection refused", "Not Found"), or empty */
 public record CheckResult(CheckStatus status, int code, long durationMs, String info) {
 
-    /** No check has ended yet. */
+    /** Placeholder until the first check has finished. */
     public static final CheckResult NONE = new CheckResult(CheckStatus.INITIALIZING, 0, -1, "");
 
     private static final int DELETE = 127;
 
-    /** HAProxy keeps as many of a server's words. */
+    /** The same limit as in HAProxy. */
     private static final int MAX_INFO_CHARS = 127;
 
     public CheckResult {
@@ -25,7 +19,7 @@ public record CheckResult(CheckStatus status, int code, long durationMs, String 
         return info.isEmpty() ? this : new CheckResult(status, code, durationMs, "");
     }
 
-    /** ", reason: ..., code: ..., info: "...", check duration: ...ms" as in log lines. */
+    /** Returns the log line fragment {@code , reason: ..., code: ..., info: "...", check duration: ...ms}. */
     public String logText() {
         var text = new StringBuilder(", reason: ").append(status.description());
         if (status.hasCode()) {
@@ -40,7 +34,7 @@ public record CheckResult(CheckStatus status, int code, long durationMs, String 
         return text.toString();
     }
 
-    /** A server's words must not end a log line or its quotes. */
+    /** Escapes characters with which a server could end the log line or the quoted string. */
     private static String printable(String text) {
         var safe = new StringBuilder(text.length());
         text.chars()

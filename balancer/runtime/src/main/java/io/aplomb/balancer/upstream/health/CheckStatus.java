@@ -1,13 +1,10 @@
 package io.aplomb.balancer.upstream.health;
 
-/**
- * What a check found, with HAProxy's codes, texts and numbers (management manual, 9.1
- * "check_status" and 9.3 "show servers state").
- */
+/** Status of a check, with HAProxy's codes, descriptions and numbers (management guide 9.1, "check_status", and 9.3, "show servers state"). */
 public enum CheckStatus {
     UNKNOWN(0, "UNK", "Unknown", Verdict.UNKNOWN),
     INITIALIZING(1, "INI", "Initializing", Verdict.UNKNOWN),
-    /** The agent was asked and had nothing to say about the health. */
+    /** The agent replied without a health status. */
     CHECKED(3, "CHECKED", "No status change", Verdict.NEUTRAL),
     /** Errors seen in live traffic ({@code observe}). */
     TRAFFIC(4, "HANA", "Health analyze", Verdict.FAILED),
@@ -21,14 +18,14 @@ public enum CheckStatus {
     L7_TIMEOUT(12, "L7TOUT", "Layer7 timeout", Verdict.FAILED),
     L7_RESPONSE(13, "L7RSP", "Layer7 invalid response", Verdict.FAILED),
     L7_OK(15, "L7OK", "Layer7 check passed", Verdict.PASSED),
-    /** Passed, but only for clients the server already has (404 with disable-on-404). */
+    /** Passed, but only for the server's existing clients (404 with disable-on-404). */
     L7_OK_CONDITIONAL(16, "L7OKC", "Layer7 check conditionally passed", Verdict.CONDITIONAL),
     L7_STATUS(17, "L7STS", "Layer7 wrong status", Verdict.FAILED),
     PROCESS_ERROR(18, "PROCERR", "External check error", Verdict.FAILED),
     PROCESS_TIMEOUT(19, "PROCTOUT", "External check timeout", Verdict.FAILED),
     PROCESS_OK(20, "PROCOK", "External check passed", Verdict.PASSED);
 
-    /** What a status means for the health of the server; HAProxy's numbers are the ordinals. */
+    /** Meaning of a status for the server's health. The ordinals are HAProxy's numbers. */
     enum Verdict {
         UNKNOWN,
         NEUTRAL,
@@ -49,17 +46,17 @@ public enum CheckStatus {
         this.verdict = verdict;
     }
 
-    /** The number in {@code show servers state}. */
+    /** Returns the number used in {@code show servers state}. */
     public int number() {
         return number;
     }
 
-    /** The short form of statistics, as L7OK. */
+    /** Returns the short form used in statistics, such as L7OK. */
     public String code() {
         return code;
     }
 
-    /** The long form of logs. */
+    /** Returns the long form used in logs. */
     public String description() {
         return description;
     }
@@ -68,17 +65,17 @@ public enum CheckStatus {
         return verdict;
     }
 
-    /** True if results of this status carry the number a layer 7 peer answered with, be it 0. */
+    /** Returns whether results with this status carry the peer's layer 7 code, which may be 0. */
     public boolean hasCode() {
         return compareTo(L7_OK) >= 0;
     }
 
-    /** True if the server did not do as it should. */
+    /** Returns whether the check failed. */
     public boolean isFailure() {
         return verdict == Verdict.FAILED;
     }
 
-    /** True if it is the end of a check, so that there is a duration. */
+    /** Returns whether the status belongs to a finished check, which has a duration. */
     public boolean isResult() {
         return compareTo(CHECKED) >= 0;
     }

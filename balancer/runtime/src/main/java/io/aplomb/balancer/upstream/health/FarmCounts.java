@@ -1,12 +1,6 @@
 package io.aplomb.balancer.upstream.health;
 
-/**
- * What is left of a backend, for the end of a log line; taken after the change.
- *
- * @param sessions in progress on the server
- * @param requeued taken from the server's queue, or to it
- * @param queued still waiting for this very server
- */
+/** Server and session counts of a backend after a state change, for the end of a log line. @param sessions sessions in progress on the server @param requeued requests moved from or to the server's queue @param queued requests still waiting for this server */
 public record FarmCounts(int active, int backup, int sessions, int requeued, int queued) {
 
     private String servers(String word) {

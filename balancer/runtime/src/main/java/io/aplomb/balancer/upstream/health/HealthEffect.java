@@ -1,9 +1,9 @@
 package io.aplomb.balancer.upstream.health;
 
-/** What the owner has to do after a change of a server's state, in order. */
+/** An action that the owner must perform after a server state change. Effects are applied in order. */
 public sealed interface HealthEffect {
 
-    /** How grave a log line is (syslog severities). */
+    /** Syslog severity of a log line. */
     enum Severity {
         NOTICE,
         WARNING,
@@ -11,7 +11,7 @@ public sealed interface HealthEffect {
         EMERGENCY
     }
 
-    /** From which {@code email-alert level} on a line is mailed, too. */
+    /** The {@code email-alert level} from which a line is also mailed. */
     enum Mailed {
         ALERT(1),
         NOTICE(5),
@@ -24,29 +24,29 @@ public sealed interface HealthEffect {
             this.level = level;
         }
 
-        /** Syslog's severity. */
+        /** Returns the syslog severity number. */
         public int level() {
             return level;
         }
     }
 
-    /** How a line ends. */
+    /** The counts appended to a log line. */
     enum Ending {
         PLAIN,
         SERVERS_LEFT,
         SERVERS_ONLINE
     }
 
-    /** A line to log; the counts are those after the change. */
+    /** Logs a line, using the counts after the change. */
     record Log(Severity severity, String text, Ending ending, Mailed mailed)
             implements HealthEffect {
 
-        /** A line that is not mailed. */
+        /** Creates a line that is not mailed. */
         public Log(Severity severity, String text, Ending ending) {
             this(severity, text, ending, Mailed.NEVER);
         }
 
-        /** The whole line. */
+        /** Returns the complete line. */
         public String line(FarmCounts counts) {
             return switch (ending) {
                 case PLAIN -> text;
@@ -56,22 +56,18 @@ public sealed interface HealthEffect {
         }
     }
 
-    /** Offer the balancer the new usability and weight. */
+    /** Passes the server's new usability and weight to the balancer. */
     record Republish() implements HealthEffect {}
 
-    /**
-     * Let the server have so many requests at a time.
-     *
-     * @param maxConn 0 for no limit
-     */
+    /** Limits the server's concurrent requests. @param maxConn 0 for no limit */
     record LimitConnections(int maxConn) implements HealthEffect {}
 
-    /** Close the sessions on this server ({@code on-marked-down shutdown-sessions}). */
+    /** Closes the server's sessions ({@code on-marked-down shutdown-sessions}). */
     record ShutdownSessions() implements HealthEffect {}
 
-    /** Close those on backup servers ({@code on-marked-up shutdown-backup-sessions}). */
+    /** Closes the sessions on backup servers ({@code on-marked-up shutdown-backup-sessions}). */
     record ShutdownBackupSessions() implements HealthEffect {}
 
-    /** Send the requests waiting in the queue of this server elsewhere. */
+    /** Redispatches the requests in the server's queue. */
     record RequeuePending() implements HealthEffect {}
 }

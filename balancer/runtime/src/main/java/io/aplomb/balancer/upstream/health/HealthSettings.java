@@ -4,14 +4,7 @@ import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.ServerCheck;
 
-/**
- * What the state of one server depends on; times in milliseconds.
- *
- * @param backend the name in log lines, before the slash
- * @param weight the configured one
- * @param fixedWeights the balancing algorithm cannot change weights while it runs
- * @param logChecks {@code option log-health-checks}
- */
+/** Configuration of one server's health state machine. @param backend the backend name used in log lines @param weight the configured weight @param fixedWeights whether the balancing algorithm cannot change weights at run time @param logChecks {@code option log-health-checks} */
 public record HealthSettings(
         String backend,
         String server,
@@ -23,7 +16,7 @@ public record HealthSettings(
         boolean disabled,
         boolean logChecks) {
 
-    /** The settings a configuration states. */
+    /** Extracts the settings from a server's configuration. */
     public static HealthSettings of(String backend, Server server, BackendPart part) {
         return new HealthSettings(
                 backend,
@@ -41,7 +34,7 @@ public record HealthSettings(
         return backend + "/" + server;
     }
 
-    /** "Server be/s", "Backup Server be/s". */
+    /** Returns the name used in logs, such as "Server be/s" or "Backup Server be/s". */
     String logName() {
         return (backup ? "Backup Server " : "Server ") + fullName();
     }

@@ -2,16 +2,7 @@ package io.aplomb.balancer.upstream.health;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a state file knows of a server's health.
- *
- * @param state null when maintenance hid it
- * @param disabled whether its line said so then
- * @param maintenance by an administrator, as is {@code drain}
- * @param initialWeight what its line said then
- * @param ageMs since its last change
- * @param checkBits {@code srv_check_state}, as {@code agentBits} is {@code srv_agent_state}
- */
+/** A server's health as recorded in a state file. @param state null if the server was in maintenance @param disabled whether it was configured as disabled at the time @param maintenance whether an operator had forced maintenance @param drain whether an operator had forced draining @param initialWeight the configured weight at the time @param ageMs time since the last state change @param checkBits {@code srv_check_state} @param agentBits {@code srv_agent_state} */
 public record SavedHealth(
         @Nullable ServerState state,
         boolean disabled,

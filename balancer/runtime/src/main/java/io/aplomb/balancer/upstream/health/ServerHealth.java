@@ -9,18 +9,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state machine of one server, with the states, texts and counters of HAProxy.
- *
- * <p><b>Checks.</b> Two {@link CheckMeter}s, of the health check and of the agent check (its rise
- * and fall are 1). A server is up when each that is enabled has it up.
- *
- * <p><b>Time.</b> Milliseconds of a monotonic clock, passed in. Not thread-safe: the owner calls
- * under one lock. Every method that changes something returns what is to be done, in order.
- */
+/** Health state machine of one server, with HAProxy's states, messages and counters. <p>It has one {@link CheckMeter} for the health check and one for the agent check, whose rise and fall are 1. The server is up when every enabled check reports it up. <p>Times are monotonic milliseconds supplied by the caller. Methods that change state return the effects to apply, in order. Not thread-safe: the owner calls all methods under one lock. */
 public final class ServerHealth {
 
-    /** Steps in which {@code slowstart} raises the weight, as HAProxy's weight scale. */
+    /** Number of steps in which {@code slowstart} raises the weight, equal to HAProxy's weight scale. */
     static final int RAMP_STEPS = 16;
 
     private final HealthSettings settings;
@@ -32,7 +24,7 @@ public final class ServerHealth {
     private long failedChecks;
     private long errorLimitsReached;
 
-    /** A server as it stands when the program starts. */
+    /** Creates the initial state of a server. */
     public ServerHealth(HealthSettings settings, long nowMs) {
         ServerCheck checks = settings.check();
         this.settings = settings;
@@ -42,10 +34,7 @@ public final class ServerHealth {
         this.userWeight = settings.weight();
     }
 
-    /**
-     * Goes on where the machine of the same server stood before a reload: its state, its results
-     * and its counters. What the new configuration says of {@code disabled} and of weights stands.
-     */
+    /** Takes over the state, results and counters of the same server from before a reload. The new configuration determines {@code disabled} and the weight. */
     public void continueFrom(ServerHealth previous) {
         check.continueFrom(previous.check);
         agent.continueFrom(previous.agent);
@@ -54,10 +43,7 @@ public final class ServerHealth {
         errorLimitsReached = previous.errorLimitsReached;
     }
 
-    /**
-     * Begins as a state file says (manual 4.2 "load-server-state-from-file"); where the
-     * configuration has changed since, that stands.
-     */
+    /** Restores the state from a state file (manual 4.2, "load-server-state-from-file"). Configuration changes made since then take precedence. */
     public List<HealthEffect> restore(SavedHealth saved, long nowMs) {
         if (saved.initialWeight() == settings.weight()) {
             userWeight = saved.weight();
@@ -66,18 +52,18 @@ public final class ServerHealth {
         return List.of(new HealthEffect.Republish());
     }
 
-    // What the owner reads
+    // Accessors
 
     public ServerState state() {
         return machine.state();
     }
 
-    /** True if new clients may be sent to it, as far as this machine knows. */
+    /** Returns whether the health state allows new clients. */
     public boolean usable() {
         return machine.usable();
     }
 
-    /** True if clients that belong to it may still be sent to it. */
+    /** Returns whether the server may still receive its persistent clients. */
     public boolean up() {
         return machine.up();
     }
@@ -86,88 +72,82 @@ public final class ServerHealth {
         return machine.inMaintenance();
     }
 
-    /** True if drained, or stopping by a conditional check. */
+    /** Returns whether the server is draining, or stopping after a conditional check result. */
     public boolean draining() {
         return machine.draining();
     }
 
-    /** How its health check stands. */
+    /** Returns a snapshot of the health check. */
     public CheckFigures check() {
         return machine.check();
     }
 
-    /** How its agent check stands. */
+    /** Returns a snapshot of the agent check. */
     public CheckFigures agent() {
         return machine.agent();
     }
 
-    /** The weight an administrator or the agent gave it, or the configured one. */
+    /** Returns the weight set by an operator or the agent, or else the configured weight. */
     public int userWeight() {
         return userWeight;
     }
 
-    /** The modes it is set aside by. */
+    /** Returns the active administrative modes. */
     public Set<AdminMode> admin() {
         return machine.admin();
     }
 
-    /** Column Chk: checks that failed while the server was up. */
+    /** Returns the number of checks that failed while the server was up (column Chk). */
     public long failedChecks() {
         return failedChecks;
     }
 
-    /** Column hanafail: how often live traffic reached {@code error-limit}. */
+    /** Returns how often live traffic reached {@code error-limit} (column hanafail). */
     public long errorLimitsReached() {
         return errorLimitsReached;
     }
 
-    /** Column Dwn: transitions from up to down or maintenance. */
+    /** Returns the number of transitions from up to down or maintenance (column Dwn). */
     public long timesDown() {
         return machine.timesDown();
     }
 
-    /** Column lastchg, in whole seconds. */
+    /** Returns the whole seconds since the last state change (column lastchg). */
     public long sinceLastChangeSeconds(long nowMs) {
         return machine.sinceLastChangeSeconds(nowMs);
     }
 
-    /** Column Dwntme, in whole seconds, the present outage included. */
+    /** Returns the total downtime in whole seconds, including the current outage (column Dwntme). */
     public long downTimeSeconds(long nowMs) {
         return machine.downTimeSeconds(nowMs);
     }
 
-    /** Column Status: "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)", "no check". */
+    /** Returns the Status column, such as "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)" or "no check". */
     public String statusText() {
         return machine.statusText();
     }
 
-    /** The state a server is told in its checks (manual 4.2 "http-check send-state"). */
+    /** Returns the state reported to the server in its checks (manual 4.2, "http-check send-state"). */
     public String stateForServer() {
         return machine.stateForServer();
     }
 
-    /** Percent of its weight the server gets now: below 100 while it warms up. */
+    /** Returns the percentage of the weight in effect, which is below 100 during slow start. */
     public int throttlePercent(long nowMs) {
         return machine.throttlePercent(nowMs);
     }
 
-    /** A configured weight in sixteenths, lowered while the server warms up; never 0 by that. */
+    /** Converts a weight to sixteenths and reduces it during slow start, though never to 0. */
     public int effectiveWeight(int weight, long nowMs) {
         return machine.effectiveWeight(weight, nowMs);
     }
 
-    /** Delay to the next {@link #rampTick}; -1 if the server is not warming up. */
+    /** Returns the delay until the next {@link #rampTick}, or -1 outside slow start. */
     public long rampTickDelayMs() {
         return machine.rampTickDelayMs();
     }
 
-    /**
-     * Delay to the next check: {@code inter}, {@code fastinter} while changing, {@code downinter}
-     * while down.
-     *
-     * @param spreadPercent {@code spread-checks}, 0 to 50
-     * @param random 0 to 1, how to spread this one
-     */
+    /** Returns the delay until the next check: {@code inter}, {@code fastinter} during a transition, or {@code downinter} while down. @param spreadPercent {@code spread-checks}, 0 to 50 @param random a value from 0 to 1 that determines the jitter */
     public long nextCheckDelayMs(int spreadPercent, double random) {
         ServerCheck checks = settings.check();
         int health = check.health();
@@ -180,7 +160,7 @@ public final class ServerHealth {
         return spread(delayMs, spreadPercent, random);
     }
 
-    /** Delay to the next agent check: {@code agent-inter}; parameters as for the health check. */
+    /** Returns {@code agent-inter} with the same jitter as {@link #nextCheckDelayMs}. */
     public long nextAgentCheckDelayMs(int spreadPercent, double random) {
         ServerCheck.Agent asked = settings.check().agent();
         return spread(asked == null ? 0 : asked.interMs(), spreadPercent, random);
@@ -193,29 +173,27 @@ public final class ServerHealth {
 
     // Checks
 
-    /** Whether a health check is to be made now. */
+    /** Returns whether a health check should run now. */
     public boolean isCheckDue() {
         return check.isEnabled() && !machine.checksPaused();
     }
 
-    /**
-     * Whether the agent is to be asked now; it is in maintenance too, for only it may end its own.
-     */
+    /** Returns whether an agent check should run now. It also runs in maintenance, so that the agent can end a maintenance that it requested. */
     public boolean isAgentCheckDue() {
         return agent.isEnabled();
     }
 
-    /** A check begins: the statistics show an asterisk. */
+    /** Records the start of a check, which the statistics mark with an asterisk. */
     public void checkStarted() {
         check.started();
     }
 
-    /** The agent is asked: the statistics show an asterisk. */
+    /** Records the start of an agent check, which the statistics mark with an asterisk. */
     public void agentCheckStarted() {
         agent.started();
     }
 
-    /** A check has ended; one that was disabled meanwhile counts for nothing. */
+    /** Applies a check result, ignoring it if the check has been disabled meanwhile. */
     public List<HealthEffect> checkEnded(CheckResult result, long nowMs) {
         if (!isCheckDue()) {
             check.aborted();
@@ -227,7 +205,7 @@ public final class ServerHealth {
         return effects;
     }
 
-    /** Counts a result, and logs it where {@code option log-health-checks} asks for it. */
+    /** Counts a result and logs it if {@code option log-health-checks} is set. */
     private void count(CheckMeter meter, CheckResult result, List<HealthEffect> effects) {
         boolean changed = meter.ended(result);
         boolean moved =
@@ -242,7 +220,7 @@ public final class ServerHealth {
         }
     }
 
-    /** An agent that cannot be reached takes nothing from its server. */
+    /** Counts a failure. An unreachable agent does not count against its server. */
     private boolean countFailure(CheckMeter meter, CheckResult result) {
         if (meter.isAgent() && !result.status().hasCode()) {
             return false;
@@ -276,17 +254,17 @@ public final class ServerHealth {
         return new HealthEffect.Log(Severity.NOTICE, text, Ending.PLAIN, Mailed.INFO);
     }
 
-    /** What a result means for the server: both of its checks have to have it up. */
+    /** Changes the server state according to a result. The server is up only if both checks agree. */
     private void judge(
             CheckMeter meter, CheckResult result, List<HealthEffect> effects, long nowMs) {
         if (machine.inMaintenance()) {
             return;
         }
-        // With log-health-checks the line before this one has said why.
+        // With log-health-checks, the preceding line already gave the reason.
         String reason = settings.logChecks() ? "" : result.logText();
         switch (result.status().verdict()) {
             case UNKNOWN, NEUTRAL -> {
-                // Nothing is known that was not known before.
+                // No new information.
             }
             case FAILED -> {
                 if (meter.health() == 0) {
@@ -308,9 +286,9 @@ public final class ServerHealth {
         }
     }
 
-    // The agent (manual 5.2 "agent-check")
+    // Agent (manual 5.2, "agent-check")
 
-    /** The agent was asked: first its administrative word counts, then numbers, then health. */
+    /** Applies an agent reply: first the administrative state, then weight and limit, then health. */
     public List<HealthEffect> agentEnded(AgentAnswer answer, long nowMs) {
         return switch (answer) {
             case AgentAnswer.Line(String text, long durationMs) ->
@@ -355,13 +333,14 @@ public final class ServerHealth {
     private List<HealthEffect> adminWord(String word, long nowMs) {
         return switch (word) {
             case "ready" -> ready(nowMs);
-            // Management manual 9.3 "disable agent": what would alter the weight is ignored.
+            // Management guide 9.3, "disable agent": replies that would alter the weight are
+            // ignored.
             case "drain" -> agent.isEnabled() ? drain(nowMs) : List.of();
             default -> maintain(nowMs);
         };
     }
 
-    /** Takes over weight and limit; returns why one was not granted. */
+    /** Applies the weight and the connection limit. Returns the reason if one was rejected. */
     private @Nullable String agentNumbers(AgentLine line, List<HealthEffect> effects) {
         String refusal = null;
         String percent = line.weight();
@@ -385,7 +364,7 @@ public final class ServerHealth {
         return refusal == null ? null : refusal.strip();
     }
 
-    /** Gives the server another weight, 0 to 256; nothing happens if it has it already. */
+    /** Sets the weight (0 to 256). Has no effect if it is unchanged. */
     public List<HealthEffect> weigh(int weight) {
         if (weight == userWeight) {
             return List.of();
@@ -399,17 +378,12 @@ public final class ServerHealth {
 
     // Live traffic
 
-    /** A good answer ends a series of errors ({@code observe}). */
+    /** Resets the count of consecutive errors after a valid response ({@code observe}). */
     public void trafficSucceeded() {
         consecutiveErrors = 0;
     }
 
-    /**
-     * A connection or an answer of live traffic failed ({@code observe}, {@code error-limit},
-     * {@code on-error}).
-     *
-     * @param cause for the log, as "connection refused"
-     */
+    /** Records a failed connection or response in live traffic ({@code observe}, {@code error-limit}, {@code on-error}). @param cause text for the log, such as "connection refused" */
     public List<HealthEffect> trafficFailed(String cause, long nowMs) {
         ServerCheck checks = settings.check();
         if (checks.observe() == ServerCheck.Observe.NONE
@@ -435,9 +409,7 @@ public final class ServerHealth {
 
     // Commands
 
-    /**
-     * {@code set server ... health up|stopping|down}; one that tracks another has none of its own.
-     */
+    /** Implements {@code set server ... health up|stopping|down}. Has no effect on a tracking server. */
     public List<HealthEffect> forceHealth(ServerState wanted, long nowMs) {
         if (machine.isTracking()) {
             return List.of();
@@ -446,7 +418,7 @@ public final class ServerHealth {
         return force(wanted, nowMs);
     }
 
-    /** {@code set server ... agent up|down}; nothing happens without an agent. */
+    /** Implements {@code set server ... agent up|down}. Has no effect without an enabled agent. */
     public List<HealthEffect> forceAgent(boolean isUp, long nowMs) {
         if (!agent.isEnabled()) {
             return List.of();
@@ -469,85 +441,70 @@ public final class ServerHealth {
         return effects;
     }
 
-    /**
-     * {@code enable health}, {@code disable health}: the state stays what it is.
-     *
-     * @return an order to tell those who track it, if it is checked at all
-     */
+    /** Implements {@code enable health} and {@code disable health}, without changing the state. @return an effect that updates tracking servers, if the check is configured */
     public List<HealthEffect> enableCheck(boolean on) {
         check.enable(on);
         return check.isConfigured() ? List.of(new HealthEffect.Republish()) : List.of();
     }
 
-    /** {@code enable agent}, {@code disable agent}, likewise. */
+    /** Implements {@code enable agent} and {@code disable agent}, like {@link #enableCheck}. */
     public List<HealthEffect> enableAgent(boolean on) {
         agent.enable(on);
         return agent.isConfigured() ? List.of(new HealthEffect.Republish()) : List.of();
     }
 
-    /** {@code set server ... state ready}. */
+    /** Implements {@code set server ... state ready}. */
     public List<HealthEffect> ready(long nowMs) {
         var effects = new ArrayList<>(machine.administer(AdminMode.FORCED_DRAIN, false, nowMs));
         effects.addAll(machine.administer(AdminMode.FORCED_MAINT, false, nowMs));
         return effects;
     }
 
-    /** {@code set server ... state drain}; it takes no clients between maintenance and drain. */
+    /** Implements {@code set server ... state drain}. Drain is set first, so no clients arrive when maintenance ends. */
     public List<HealthEffect> drain(long nowMs) {
         var effects = new ArrayList<>(machine.administer(AdminMode.FORCED_DRAIN, true, nowMs));
         effects.addAll(machine.administer(AdminMode.FORCED_MAINT, false, nowMs));
         return effects;
     }
 
-    /** {@code set server ... state maint}. */
+    /** Implements {@code set server ... state maint}. */
     public List<HealthEffect> maintain(long nowMs) {
         var effects = new ArrayList<>(machine.administer(AdminMode.FORCED_MAINT, true, nowMs));
         effects.addAll(machine.administer(AdminMode.FORCED_DRAIN, false, nowMs));
         return effects;
     }
 
-    /** Sets the server aside, or takes it back; nothing happens if it is so already. */
+    /** Sets or clears an administrative mode. Has no effect if it is unchanged. */
     public List<HealthEffect> administer(AdminMode mode, boolean set, long nowMs) {
         return machine.administer(mode, set, nowMs);
     }
 
-    /**
-     * Its name leads nowhere any more.
-     *
-     * @param why for the log, as "DNS NX status"
-     */
+    /** Records that the server's name no longer resolves. @param why text for the log, such as "DNS NX status" */
     public List<HealthEffect> nameLost(String why, long nowMs) {
         return machine.nameLost(why, nowMs);
     }
 
-    /** Its name leads somewhere. */
+    /** Records that the server's name resolves. */
     public List<HealthEffect> nameFound(String name, long nowMs) {
         return machine.nameFound(name, nowMs);
     }
 
-    /** What servers that {@code track} this one are to follow; each is newer than the former. */
+    /** Returns a snapshot for the servers that {@code track} this one. Each has a higher number than the previous. */
     public Standing standing() {
         return machine.standing();
     }
 
-    /**
-     * Follows the server named by {@code track}; to be called after each change of that one.
-     *
-     * @param leader how the other server stands; one that is older than what was followed before
-     *     changes nothing, so that two threads may bring theirs in any order
-     */
+    /** Adopts the state of the server named by {@code track}. Must be called after each change of that server. @param leader its snapshot; one older than the last applied is ignored, so threads may deliver them in any order */
     public List<HealthEffect> follow(Standing leader, long nowMs) {
         return machine.follow(leader, nowMs);
     }
 
-    /** Stands as the server it tracks, at the start of the program: nothing has happened yet. */
+    /** Initializes the state from the tracked server at startup, without reporting a change. */
     public List<HealthEffect> beginAs(Standing leader) {
         return machine.beginAs(leader);
     }
 
-    /**
-     * Of {@code add server}: its checks wait to be enabled, and can then try it out before it is.
-     */
+    /** Initializes a server created by {@code add server}. Its checks start disabled; once enabled, they can run before the server itself is enabled. */
     public List<HealthEffect> beginAsAdded() {
         check.enable(false);
         agent.enable(false);
@@ -555,12 +512,12 @@ public final class ServerHealth {
         return List.of();
     }
 
-    /** Waits for its name to resolve, at the start of the program: nothing has happened yet. */
+    /** Initializes a server whose name is unresolved at startup, without reporting a change. */
     public List<HealthEffect> beginUnresolved() {
         return machine.beginUnresolved();
     }
 
-    /** Ends or goes on with the warming up; to be called when {@link #rampTickDelayMs} is over. */
+    /** Advances or ends slow start. Must be called when {@link #rampTickDelayMs} has elapsed. */
     public List<HealthEffect> rampTick(long nowMs) {
         return machine.rampTick(nowMs);
     }

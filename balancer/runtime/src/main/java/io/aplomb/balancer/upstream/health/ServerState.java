@@ -1,7 +1,7 @@
 package io.aplomb.balancer.upstream.health;
 
 /**
- * What checks and agents think of a server; the administrator's wishes stand beside it.
+ * Operational state of a server as determined by its checks, independent of its administrative modes.
  *
  * <pre>
  *   STOPPED --rise checks pass, slowstart--> STARTING --slowstart over--> RUNNING
@@ -11,12 +11,12 @@ package io.aplomb.balancer.upstream.health;
  * </pre>
  */
 public enum ServerState {
-    /** Receives nothing. */
+    /** Receives no traffic. */
     STOPPED,
-    /** Up for less than {@code slowstart}: weight and limit grow. */
+    /** Up for less than {@code slowstart}; the weight and the connection limit are still rising. */
     STARTING,
     /** Up. */
     RUNNING,
-    /** Serves those who belong to it, no new clients (NOLB). */
+    /** Serves persistent clients but no new ones (NOLB). */
     STOPPING
 }

@@ -1,13 +1,6 @@
 package io.aplomb.balancer.upstream.health;
 
-/**
- * How a server stands, for those that {@code track} it. A copy, so that a follower of another
- * backend needs no more than its own lock.
- *
- * @param number grows from one standing of a server to the next
- * @param server its full name, "be/s"
- * @param check how its checks stand, or those of the server it tracks itself
- */
+/** Immutable snapshot of a server's state for the servers that {@code track} it. As it is a copy, a tracker in another backend needs only its own lock. @param number sequence number, increasing with each snapshot of the server @param server the full name, such as "be/s" @param check the server's health check, or that of the server which it tracks in turn */
 public record Standing(
         long number,
         String server,

@@ -9,11 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The states of one server, the modes it is set aside by, and the ways between them: each adds its
- * log line and its orders to the effects. What leads to them is the matter of {@link ServerHealth},
- * which calls under its owner's lock.
- */
+/** Operational state and administrative modes of one server, and the transitions between them. Each transition appends its log line and actions to an effect list. {@link ServerHealth} triggers the transitions under its owner's lock. */
 final class StateMachine {
 
     private static final int SHORTEST_RAMP_TICK_MS = 1_000;
@@ -28,10 +24,10 @@ final class StateMachine {
     private long standingsTold;
     private boolean justAdded;
 
-    /** Why its name does not resolve. */
+    /** The reason why the server's name does not resolve. */
     private String unresolved = "";
 
-    /** The name that it was last found by. */
+    /** The name that was last resolved successfully. */
     private String resolved = "";
 
     private long lastChangeMs;
@@ -73,7 +69,7 @@ final class StateMachine {
     void restore(SavedHealth saved, long nowMs) {
         boolean maintenance =
                 saved.disabled() == settings.disabled() ? saved.maintenance() : settings.disabled();
-        // Nothing is logged: it happened before.
+        // Discard the log effects: these transitions happened before the restart.
         var _ = administer(AdminMode.FORCED_MAINT, maintenance, nowMs);
         var _ = administer(AdminMode.FORCED_DRAIN, saved.drain(), nowMs);
         lastChangeMs = nowMs - saved.ageMs();
@@ -92,14 +88,14 @@ final class StateMachine {
         return state;
     }
 
-    /** True if new clients may be sent to it, as far as this machine knows. */
+    /** Returns whether the health state allows new clients. */
     boolean usable() {
         return !inMaintenance()
                 && !draining()
                 && (state == ServerState.RUNNING || state == ServerState.STARTING);
     }
 
-    /** True if clients that belong to it may still be sent to it. */
+    /** Returns whether the server may still receive its persistent clients. */
     boolean up() {
         return !inMaintenance() && state != ServerState.STOPPED;
     }
@@ -110,7 +106,7 @@ final class StateMachine {
                 || admin.contains(AdminMode.RESOLUTION_MAINT);
     }
 
-    /** In maintenance, but for the one that an added server begins in. */
+    /** Returns whether maintenance pauses the checks. The initial maintenance of an added server does not. */
     boolean checksPaused() {
         return inMaintenance() && !justAdded;
     }
@@ -119,50 +115,50 @@ final class StateMachine {
         justAdded = inMaintenance();
     }
 
-    /** True if drained, or stopping by a conditional check. */
+    /** Returns whether the server is draining, or stopping after a conditional check result. */
     boolean draining() {
         return state == ServerState.STOPPING
                 || admin.contains(AdminMode.FORCED_DRAIN)
                 || admin.contains(AdminMode.INHERITED_DRAIN);
     }
 
-    /** How its health check stands. */
+    /** Returns a snapshot of the health check. */
     CheckFigures check() {
         return check.figures(checksPaused());
     }
 
-    /** How its agent check stands. */
+    /** Returns a snapshot of the agent check. */
     CheckFigures agent() {
         return agent.figures(inMaintenance());
     }
 
-    /** The modes it is set aside by. */
+    /** Returns the active administrative modes. */
     Set<AdminMode> admin() {
         return Set.copyOf(admin);
     }
 
-    /** Column Dwn: transitions from up to down or maintenance. */
+    /** Returns the number of transitions from up to down or maintenance (column Dwn). */
     long timesDown() {
         return timesDown;
     }
 
-    /** Column lastchg, in whole seconds. */
+    /** Returns the whole seconds since the last state change (column lastchg). */
     long sinceLastChangeSeconds(long nowMs) {
         return Math.max(0, nowMs - lastChangeMs) / 1_000;
     }
 
-    /** Column Dwntme, in whole seconds, the present outage included. */
+    /** Returns the total downtime in whole seconds, including the current outage (column Dwntme). */
     long downTimeSeconds(long nowMs) {
         long present = up() ? 0 : Math.max(0, nowMs - lastChangeMs);
         return (downTimeMs + present) / 1_000;
     }
 
-    /** Column Status: "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)", "no check". */
+    /** Returns the Status column, such as "UP", "UP 2/3", "DOWN 1/2", "MAINT (via be/s)" or "no check". */
     String statusText() {
         return status().toString();
     }
 
-    /** The state a server is told in its checks (manual 4.2 "http-check send-state"). */
+    /** Returns the state reported to the server in its checks (manual 4.2, "http-check send-state"). */
     String stateForServer() {
         return status().forServer();
     }
@@ -174,12 +170,12 @@ final class StateMachine {
                 : new StatusText(state, admin, leader.check(), leader.agent(), leader.server());
     }
 
-    /** Percent of its weight the server gets now: below 100 while it warms up. */
+    /** Returns the percentage of the weight in effect, which is below 100 during slow start. */
     int throttlePercent(long nowMs) {
         return 100 * rampStep(nowMs) / ServerHealth.RAMP_STEPS;
     }
 
-    /** A configured weight in sixteenths, lowered while the server warms up; never 0 by that. */
+    /** Converts a weight to sixteenths and reduces it during slow start, though never to 0. */
     int effectiveWeight(int weight, long nowMs) {
         return weight * rampStep(nowMs);
     }
@@ -195,31 +191,31 @@ final class StateMachine {
         return (int) Math.min(ServerHealth.RAMP_STEPS, step);
     }
 
-    /** Delay to the next {@link #rampTick}; -1 if the server is not warming up. */
+    /** Returns the delay until the next {@link #rampTick}, or -1 outside slow start. */
     long rampTickDelayMs() {
         return state == ServerState.STARTING
                 ? Math.max(SHORTEST_RAMP_TICK_MS, settings.slowStartMs() / RAMP_TICKS)
                 : -1;
     }
 
-    /** Both of its checks have to have a server up, as far as they are enabled. */
+    /** Returns whether every enabled check reports the server up. */
     boolean checksHaveItUp() {
         return (!check.isEnabled() || check.isUp()) && (!agent.isEnabled() || agent.isUp());
     }
 
-    /** Sets the server aside because of its name. */
+    /** Enters maintenance because the server's name does not resolve. */
     List<HealthEffect> nameLost(String why, long nowMs) {
         unresolved = why;
         return administer(AdminMode.RESOLUTION_MAINT, true, nowMs);
     }
 
-    /** Takes it back, if it was set aside because of its name. */
+    /** Leaves the maintenance caused by failed name resolution, if any. */
     List<HealthEffect> nameFound(String name, long nowMs) {
         resolved = name;
         return administer(AdminMode.RESOLUTION_MAINT, false, nowMs);
     }
 
-    /** Sets the server aside, or takes it back; nothing happens if it is so already. */
+    /** Sets or clears an administrative mode. Has no effect if it is unchanged. */
     List<HealthEffect> administer(AdminMode mode, boolean set, long nowMs) {
         if (admin.contains(mode) == set) {
             return List.of();
@@ -279,7 +275,7 @@ final class StateMachine {
         return admin.contains(AdminMode.FORCED_DRAIN) || admin.contains(AdminMode.INHERITED_DRAIN);
     }
 
-    /** HAProxy alarms nobody over a server that took no new clients before. */
+    /** Returns the log severity for going down. HAProxy raises no alert if the server already accepted no new clients. */
     private Severity gravity(boolean wasDraining) {
         return wasDraining || state == ServerState.STOPPING ? Severity.NOTICE : Severity.ALERT;
     }
@@ -382,7 +378,7 @@ final class StateMachine {
         }
     }
 
-    /** What servers that {@code track} this one are to follow; each is newer than the former. */
+    /** Returns a snapshot for the servers that {@code track} this one. Each has a higher number than the previous. */
     Standing standing() {
         standingsTold++;
         Standing leader = tracked;
@@ -396,12 +392,7 @@ final class StateMachine {
                 leader == null ? agent() : leader.agent());
     }
 
-    /**
-     * Follows the server named by {@code track}; to be called after each change of that one.
-     *
-     * @param leader how the other server stands; one that is older than what was followed before
-     *     changes nothing, so that two threads may bring theirs in any order
-     */
+    /** Adopts the state of the server named by {@code track}. Must be called after each change of that server. @param leader its snapshot; one older than the last applied is ignored, so threads may deliver them in any order */
     List<HealthEffect> follow(Standing leader, long nowMs) {
         if (tracked != null && leader.number() <= tracked.number()) {
             return List.of();
@@ -426,7 +417,7 @@ final class StateMachine {
         return effects;
     }
 
-    /** Stands as the server it tracks, at the start of the program: nothing has happened yet. */
+    /** Initializes the state from the tracked server at startup, without reporting a change. */
     List<HealthEffect> beginAs(Standing leader) {
         tracked = leader;
         if (leader.drained()) {
@@ -441,14 +432,14 @@ final class StateMachine {
         return List.of(new HealthEffect.Republish());
     }
 
-    /** Waits for its name to resolve, at the start of the program: nothing has happened yet. */
+    /** Initializes a server whose name is unresolved at startup, without reporting a change. */
     List<HealthEffect> beginUnresolved() {
         admin.add(AdminMode.RESOLUTION_MAINT);
         check.health(0);
         return List.of(new HealthEffect.Republish());
     }
 
-    /** Ends or goes on with the warming up; to be called when {@link #rampTickDelayMs} is over. */
+    /** Advances or ends slow start. Must be called when {@link #rampTickDelayMs} has elapsed. */
     List<HealthEffect> rampTick(long nowMs) {
         if (state != ServerState.STARTING) {
             return List.of();

@@ -2,12 +2,7 @@ package io.aplomb.balancer.upstream.health;
 
 import java.util.Set;
 
-/**
- * The column Status of the statistics page, word for word as HAProxy's.
- *
- * @param check of the server, or of the one it tracks
- * @param agent likewise
- */
+/** Text of the Status column of the statistics page, identical to HAProxy's. @param check the health check of the server, or of the server that it tracks @param agent the agent check of the same server */
 record StatusText(
         ServerState state,
         Set<AdminMode> admin,
@@ -53,7 +48,7 @@ record StatusText(
         return check.enabled() && !check.isPerfect() ? word + " " + check.count() : word;
     }
 
-    /** The first word of {@code X-Haproxy-Server-State} (manual 4.2 "http-check send-state"). */
+    /** Returns the first field of {@code X-Haproxy-Server-State} (manual 4.2, "http-check send-state"). */
     String forServer() {
         if (!check.enabled()) {
             return "no check";

@@ -2,29 +2,19 @@ package io.aplomb.balancer.upstream.health;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A weight or a limit as an administrator or an agent writes it, read with HAProxy's rules.
- *
- * @param value what was wanted, if it is not refused
- * @param refusal HAProxy's words for why not, null if it is granted
- */
+/** A weight or connection limit from an operator or an agent, parsed with HAProxy's rules. @param value the parsed value, if it is valid @param refusal HAProxy's error message, or null if the value is valid */
 public record WantedNumber(int value, @Nullable String refusal) {
 
     private static final int MAX_WEIGHT = 256;
 
-    /** Enough for any percentage to reach {@link #MAX_WEIGHT}, and no product overflows. */
+    /** Large enough for any non-zero weight to reach {@link #MAX_WEIGHT}, and small enough to avoid overflow. */
     private static final long MAX_PERCENT = 25_600;
 
     private static WantedNumber refused(String why) {
         return new WantedNumber(0, why);
     }
 
-    /**
-     * A weight, absolute or as a percentage of the initial one.
-     *
-     * @param initial the configured weight
-     * @param fixed the algorithm knows a server's configured weight and zero only
-     */
+    /** Parses a weight, either absolute or as a percentage of the initial weight. @param initial the configured weight @param fixed whether the algorithm supports only the configured weight and zero */
     public static WantedNumber weight(String text, int initial, boolean fixed) {
         int end = endOfNumber(text);
         if (end == 0) {
@@ -53,7 +43,7 @@ public record WantedNumber(int value, @Nullable String refusal) {
         return new WantedNumber((int) weight, null);
     }
 
-    /** A server's {@code maxconn}, 0 for no limit. */
+    /** Parses a server's {@code maxconn}; 0 means no limit. */
     public static WantedNumber maxConn(String text) {
         if (text.isEmpty()) {
             return refused("Require <maxconn>.\n");
@@ -68,7 +58,7 @@ public record WantedNumber(int value, @Nullable String refusal) {
                 : new WantedNumber((int) number, null);
     }
 
-    /** Where the decimal number at the start ends, with its sign; 0 if there is none. */
+    /** Returns the end of the leading, optionally signed decimal number, or 0 if there is none. */
     private static int endOfNumber(String text) {
         int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
         int end = start;

@@ -1,7 +1,4 @@
-/**
- * Whether a server may be used, pure: check results, commands and time go in; states, log lines and
- * orders come out. No sockets and no clock; the owner serialises the calls for one server.
- */
+/** Server health logic without I/O or clock access. Its inputs are check results, commands and the time; its outputs are states, log lines and actions. The owner serializes the calls for each server. */
 @NullMarked
 package io.aplomb.balancer.upstream.health;
 

@@ -31,9 +31,9 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Takes one copy to a server of its backend, and reads the response to discard it. On one loop. */
+/** Sends one mirrored request to a server of the target backend and discards the response. Confined to one event loop. */
 final class Delivery implements Dispatch.Owner {
-    /** Where the backend has no {@code timeout server}: no client would ever end the wait. */
+    /** Used if the backend has no {@code timeout server}, since there is no client to end the wait. */
     private static final long DEFAULT_TIMEOUT_MS = 60_000;
 
     private final SessionContext session;
@@ -126,7 +126,7 @@ final class Delivery implements Dispatch.Owner {
         target.safeguards().copies().decrement();
     }
 
-    /** One attempt; once closed it tells nothing more. */
+    /** One connection attempt, which reports no events after it is closed. */
     private final class Connection extends ServerHandler {
         private final HeadParser parser =
                 HeadParser.ofResponses(session.headLimits(), Compliance.RELAXED);

@@ -19,11 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects a request while it passes to its own server, and has it delivered once it is whole.
- * Holds one of the target's places for copies until {@link #drop}, or the end of the delivery. On
- * the request's loop.
- */
+/** Collects a copy of a request while it is forwarded, and sends the copy to the mirror once it is complete. Occupies one of the target's mirror slots until {@link #drop} or the end of the delivery. Confined to the request's event loop. */
 public final class RequestCopy {
     private final SessionContext session;
     private final BackendRuntime target;
@@ -40,12 +36,7 @@ public final class RequestCopy {
         this.stream = new Stream(session.world(), head, new HttpHead(session.headLimits()));
     }
 
-    /**
-     * Begins the copies that rules ask for, but for those beyond their bounds.
-     *
-     * @param request in the form its own server gets
-     * @return those that wait for the body; may be changed unless it is empty
-     */
+    /** Starts the copies that the rules request, except those that exceed their limits. @param request the request as it is sent to its own server @return the copies that wait for the body; mutable unless empty */
     public static List<RequestCopy> begin(
             SessionContext session, Stream original, HttpHead request) {
         List<HttpAction.Mirror> rules = original.ruleState().mirrors();
@@ -87,7 +78,7 @@ public final class RequestCopy {
         return null;
     }
 
-    /** False when rules made it too long, or those of the target do not let it pass. */
+    /** Copies the head. Returns false if rules made it too long or the target's rules reject it. */
     private boolean takeHead(Stream original, HttpHead request, boolean withBody) {
         stream.open(original.entrance());
         stream.client().copy(original.client());
@@ -120,14 +111,14 @@ public final class RequestCopy {
         }
     }
 
-    /** A head keeps the framing that it was parsed with, so it is parsed again. */
+    /** Removes the body framing and reparses the head, since a head keeps the framing that it was parsed with. */
     private boolean announceNoBody() {
         head.remove(FieldName.TRANSFER_ENCODING);
         head.remove(FieldName.CONTENT_LENGTH);
         return readHead(head);
     }
 
-    /** Copies a piece of the body with its framing; false when there is no room for it. */
+    /** Appends part of the body, including framing. Returns false if it exceeds the size limit. */
     public boolean add(ByteBuf piece) {
         if (piece.readableBytes() > maxBodyBytes - body.size()) {
             return false;
@@ -136,15 +127,12 @@ public final class RequestCopy {
         return true;
     }
 
-    /**
-     * The request is whole. Its copy leaves in a task of its own, so that no failure reaches the
-     * original.
-     */
+    /** Sends the complete copy in a separate task, so that no failure affects the original request. */
     public void send() {
         session.loop().execute(new Delivery(session, target, stream, body.toByteArray())::begin);
     }
 
-    /** The request will not be whole. */
+    /** Discards a copy that will not be completed. */
     public void drop() {
         target.counters().increment(session.loop().index(), Counter.COPIES_DROPPED);
         target.safeguards().copies().decrement();

@@ -1,4 +1,4 @@
-/** {@code http-request mirror}: copies of requests, for which no client ever waits. */
+/** Implementation of {@code http-request mirror}, which sends copies of requests without delaying the client. */
 @NullMarked
 package io.aplomb.balancer.upstream.mirror;
 

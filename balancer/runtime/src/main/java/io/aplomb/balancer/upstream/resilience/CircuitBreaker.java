@@ -3,26 +3,25 @@ package io.aplomb.balancer.upstream.resilience;
 import io.aplomb.balancer.model.Resilience;
 
 /**
- * Refuses requests while most of them fail (Nygard, "Release It!", chapter 5). Any thread.
+ * Circuit breaker that rejects requests while too many of them fail (Nygard, "Release It!", chapter 5). Thread-safe.
  *
  * <pre>
  *  CLOSED --too many fail--> OPEN --time is over--> HALF_OPEN --all probes succeed--> CLOSED
  *                              ^------a probe fails-----+
  * </pre>
  *
- * <p>A permit is valid in the state that gave it, so that the late result of an old request is not
- * taken for that of a probe.
+ * <p>A permit is valid only in the state that issued it, so that the late result of an old request is not mistaken for that of a probe.
  */
 public final class CircuitBreaker {
-    /** What a request gets that may not pass. */
+    /** Returned by {@link #admit} for a rejected request. */
     public static final long NO_PERMIT = -1;
 
     private enum State {
         /** All requests pass. */
         CLOSED,
-        /** None does. */
+        /** All requests are rejected. */
         OPEN,
-        /** A few probes do. */
+        /** Only a few probe requests pass. */
         HALF_OPEN
     }
 
@@ -41,12 +40,12 @@ public final class CircuitBreaker {
         this.failures = new SlidingCount(settings.windowMs());
     }
 
-    /** Whether all requests pass. */
+    /** Returns whether all requests pass. */
     public synchronized boolean isClosed() {
         return state == State.CLOSED;
     }
 
-    /** A permit, to be handed back once with the request's result; or {@link #NO_PERMIT}. */
+    /** Returns a permit, which the caller must pass back once with the request's result, or {@link #NO_PERMIT}. */
     public synchronized long admit(long nowMs) {
         if (state == State.OPEN && nowMs >= openUntilMs) {
             enter(State.HALF_OPEN);
@@ -58,7 +57,7 @@ public final class CircuitBreaker {
         return state == State.CLOSED ? epoch : NO_PERMIT;
     }
 
-    /** The request was served; returns whether that closes the circuit. */
+    /** Records a success and returns whether it closed the circuit. */
     public synchronized boolean succeeded(long permit, long nowMs) {
         if (permit != epoch) {
             return false;
@@ -71,7 +70,7 @@ public final class CircuitBreaker {
         return true;
     }
 
-    /** The request failed; returns whether that opens the circuit. */
+    /** Records a failure and returns whether it opened the circuit. */
     public synchronized boolean failed(long permit, long nowMs) {
         if (permit != epoch) {
             return false;
@@ -90,7 +89,7 @@ public final class CircuitBreaker {
         return true;
     }
 
-    /** The request ended without a result: if it was a probe, another takes its place. */
+    /** Records a request that ended without a result. If it was a probe, another is admitted. */
     public synchronized void abandoned(long permit) {
         if (permit == epoch && state == State.HALF_OPEN) {
             probesAdmitted--;

@@ -2,34 +2,29 @@ package io.aplomb.balancer.upstream.resilience;
 
 import io.aplomb.balancer.model.Resilience;
 
-/**
- * One server's consecutive failures and its ejections. Each ejection is twice as long as the one
- * before, until the server has stayed in for as long as the longest. Any thread.
- */
+/** Consecutive failures and ejections of one server. Each ejection lasts twice as long as the previous one, until the server has stayed in rotation for the maximum ejection time. Thread-safe. */
 public final class OutlierHistory {
     private long failures;
     private long lastLengthMs;
     private long untilMs = Long.MIN_VALUE;
 
-    /** Whether one more of so many servers may be ejected: one always, but never the last. */
+    /** Returns whether another server may be ejected. At least one ejection is allowed, but never of the last server. */
     public static boolean hasRoom(Resilience.Ejection settings, int serving, int ejected) {
         int allowed = Math.max(1, (serving + ejected) * settings.maxSharePercent() / 100);
         return serving > 1 && ejected < allowed;
     }
 
-    /** Ends a run of failures. */
+    /** Resets the count of consecutive failures. */
     public synchronized void succeeded() {
         failures = 0;
     }
 
-    /**
-     * Returns whether it is an outlier now. What it had begun before an ejection does not count.
-     */
+    /** Records a failure and returns whether the server is now an outlier. Failures during an ejection do not count. */
     public synchronized boolean failed(Resilience.Ejection settings, long nowMs) {
         return nowMs >= untilMs && ++failures >= settings.errors();
     }
 
-    /** Begins an ejection; returns its length in milliseconds. */
+    /** Starts an ejection and returns its length in milliseconds. */
     public synchronized long eject(Resilience.Ejection settings, long nowMs) {
         boolean relapse = nowMs < untilMs + settings.maxTimeMs();
         lastLengthMs =
@@ -39,7 +34,7 @@ public final class OutlierHistory {
         return lastLengthMs;
     }
 
-    /** When the last ejection ends. */
+    /** Returns the end time of the latest ejection. */
     public synchronized long untilMs() {
         return untilMs;
     }

@@ -1,31 +1,27 @@
 package io.aplomb.balancer.upstream.resilience;
 
-/**
- * Whether a transfer keeps a minimum rate: waiting for the peer costs time, each byte buys some
- * back. What can be saved up is bounded, so that a fast start does not pay for an endless trickle.
- * Not thread-safe.
- */
+/** Time credit that enforces a minimum transfer rate. Waiting for the peer consumes credit, and each transferred byte adds some. The credit is capped, so that a fast start cannot cover an endless trickle. Not thread-safe. */
 public final class RateCredit {
-    /** Socket buffers and flow-control windows show steady progress in steps up to this size. */
+    /** Socket buffers and flow-control windows make steady progress appear in steps of up to this size. */
     private static final int BURST_BYTES = 128 << 10;
 
     private final double msPerByte;
     private final double mostMs;
     private double leftMs;
 
-    /** For a rate above zero, behind which the peer may fall by the time of grace. */
+    /** Creates a credit for a positive rate, which the peer may lag behind by the grace period. */
     public RateCredit(int bytesPerSecond, long graceMs) {
         this.msPerByte = 1_000.0 / bytesPerSecond;
         this.mostMs = graceMs + BURST_BYTES * msPerByte;
         this.leftMs = (double) graceMs;
     }
 
-    /** The peer has sent or taken so much. */
+    /** Adds credit for bytes that the peer has sent or received. */
     public void transferred(int bytes) {
         leftMs = Math.min(mostMs, leftMs + bytes * msPerByte);
     }
 
-    /** The peer was waited for; returns whether its credit covers that. */
+    /** Deducts time spent waiting for the peer and returns whether the credit covers it. */
     public boolean spend(int waitedMs) {
         leftMs -= waitedMs;
         return leftMs >= 0;

@@ -2,7 +2,7 @@ package io.aplomb.balancer.upstream.resilience;
 
 import io.aplomb.balancer.model.Resilience;
 
-/** Keeps retries from multiplying the load of a backend that is failing already. Any thread. */
+/** Limit on retries that keeps them from multiplying the load on a failing backend. Thread-safe. */
 public final class RetryBudget {
     private final Resilience.Budget settings;
     private final SlidingCount requests;
@@ -15,12 +15,12 @@ public final class RetryBudget {
         this.retries = new SlidingCount(settings.windowMs());
     }
 
-    /** A request has come, and earns its share of a retry. */
+    /** Records a request, which adds a fraction of a retry to the budget. */
     public synchronized void deposit(long nowMs) {
         requests.increment(nowMs);
     }
 
-    /** Takes one retry, if there is one. */
+    /** Consumes one retry. Returns false if the budget is exhausted. */
     public synchronized boolean withdraw(long nowMs) {
         long earned = requests.sum(nowMs) * settings.sharePercent() / 100;
         if (retries.sum(nowMs) >= Math.max(settings.minRetries(), earned)) {
@@ -30,7 +30,7 @@ public final class RetryBudget {
         return true;
     }
 
-    /** Whether a refusal is to be logged: one in each window is. */
+    /** Returns whether to log a denied retry, which happens once per window. */
     public synchronized boolean shouldLog(long nowMs) {
         if (nowMs < quietUntilMs) {
             return false;

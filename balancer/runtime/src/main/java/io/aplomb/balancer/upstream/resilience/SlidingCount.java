@@ -2,7 +2,7 @@ package io.aplomb.balancer.upstream.resilience;
 
 import java.util.Arrays;
 
-/** Events of the recent past, forgotten in steps of a tenth of the window. Not thread-safe. */
+/** Event counter over a sliding window that advances in steps of one tenth. Not thread-safe. */
 final class SlidingCount {
     private static final int BUCKETS = 10;
 
@@ -31,7 +31,7 @@ final class SlidingCount {
         sum = 0;
     }
 
-    /** The clocks of event loops differ a little: an earlier time counts as the newest. */
+    /** Advances the window. Event loop clocks differ slightly, so an earlier time counts towards the newest bucket. */
     private void advance(long nowMs) {
         long present = Math.floorDiv(nowMs, bucketMs);
         newest = Math.max(newest, present - BUCKETS);

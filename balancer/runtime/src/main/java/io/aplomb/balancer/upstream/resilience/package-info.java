@@ -1,4 +1,4 @@
-/** Decisions about failing servers and slow clients. Pure: results and monotonic times come in. */
+/** Policies for failing servers and slow clients. They perform no I/O; the caller supplies results and monotonic times. */
 @NullMarked
 package io.aplomb.balancer.upstream.resilience;
 

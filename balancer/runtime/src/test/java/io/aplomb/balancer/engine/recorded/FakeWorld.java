@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A world that stands still at a given second. */
+/** Stream environment for tests, with a clock frozen at a given second. */
 final class FakeWorld implements StreamWorld, ProcessFacts {
 
     private final RunningProxies proxies;

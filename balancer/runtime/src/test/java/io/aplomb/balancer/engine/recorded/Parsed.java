@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Forms of messages and log lines in which a recording and its playback can be compared. */
+/** Normalization of messages and log lines, so that a recording can be compared with its playback. */
 final class Parsed {
 
     private static final Pattern HEADER = Pattern.compile("(?m)^([!-9;-~]+):");
@@ -17,9 +17,7 @@ final class Parsed {
 
     private Parsed() {}
 
-    /**
-     * HAProxy writes header names in lower case; whose connection it is, is the data path's part.
-     */
+    /** Lowercases header names, as HAProxy does, and removes the Connection field, which the data path manages. */
     static String normalized(HttpHead head) {
         return normalized(head.toString());
     }
@@ -38,7 +36,7 @@ final class Parsed {
         return CONNECTION.matcher(fields).replaceAll("") + message.substring(end + 2);
     }
 
-    /** A log line without client, time, figures and sizes. */
+    /** Returns a log line without client, time, timers, counters and sizes. */
     static String logTail(String line) {
         String tail = LOG_START.matcher(line).replaceFirst("");
         Matcher matcher = FIGURES.matcher(tail);

@@ -42,12 +42,12 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Does with a stream what the data path does, in one thread and without sockets. */
+/** Simulation of the data path for one stream, on one thread and without sockets. */
 final class Playback {
 
     private static final String CLOSED = "<closed>";
 
-    /** A port on which nobody listens. */
+    /** A port with no listener. */
     private static final int DEAD_PORT = 1;
 
     final List<String> originGot = new ArrayList<>();
@@ -258,7 +258,7 @@ final class Playback {
         logLines.add(Parsed.logTail(out.toString()));
     }
 
-    /** A body that has come as far as the recording says. */
+    /** A body with as much content as the recording contains. */
     private record Body(String text, long announcedLength) implements Payload {
         @Override
         public int length() {

@@ -8,12 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One configuration and exchange with what HAProxy made of it. A recording is a text of cases, each
- * begun by a line {@code == name}; its other lines begin with a word: cfg (a line of the frontend,
- * or after {@code be:} of the backend), req, rsp (what the server sends), origin (what it got),
- * client (what the client got), log, now (seconds since 1970), opt.
- */
+/** One configuration and exchange, with HAProxy's recorded behavior. A recording is a text file of cases, each starting with a line {@code == name}. Its other lines start with a keyword: cfg (a frontend line, or a backend line after {@code be:}), req, rsp (sent by the server), origin (received by the server), client (received by the client), log, now (epoch seconds), opt. */
 final class RecordedCase {
 
     final String name;
@@ -70,11 +65,11 @@ final class RecordedCase {
             case "log" -> logLines.add(unescape(text));
             case "now" -> nowSeconds = Long.parseLong(text);
             case "opt" -> waited |= text.startsWith("wait");
-            default -> throw new IllegalArgumentException("unknown word " + word);
+            default -> throw new IllegalArgumentException("unknown keyword " + word);
         }
     }
 
-    /** Python's escapes, as the recorder writes them. */
+    /** Decodes the Python escapes that the recorder writes. */
     private static String unescape(String text) {
         StringBuilder out = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -98,7 +93,7 @@ final class RecordedCase {
         return out.toString();
     }
 
-    /** The whole configuration. */
+    /** Returns the complete configuration. */
     String configuration() {
         StringBuilder out = new StringBuilder(PROLOGUE);
         out.append("frontend fe\n    bind 127.0.0.1:80\n");

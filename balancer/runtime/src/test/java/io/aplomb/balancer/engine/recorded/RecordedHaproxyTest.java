@@ -9,12 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * The rules, answers and persistence against what HAProxy 2.6.12 did with the same configuration.
- */
+/** Compares rules, local responses and persistence with what HAProxy 2.6.12 did for the same configuration. */
 final class RecordedHaproxyTest {
 
-    /** Needs timers, retries or a connection: the data path's own tests. */
+    /** Cases that need timers, retries or a connection, and are covered by the data path's own tests. */
     private static final Set<String> OF_THE_DATA_PATH =
             Set.of(
                     "client-timeout",
@@ -27,7 +25,7 @@ final class RecordedHaproxyTest {
                     "tcp-conn-reject",
                     "insert-down-redispatch");
 
-    /** Where we do something else on purpose, and what. */
+    /** Intentional deviations from HAProxy, with a description of each. */
     private static final Map<String, String> DEVIATIONS =
             Map.ofEntries(
                     Map.entry("checkcache-etag", "502 as the manual says, not the server's status"),
@@ -91,10 +89,7 @@ final class RecordedHaproxyTest {
                 .isEqualTo(recorded.logLines.stream().map(Parsed::logTail).toList());
     }
 
-    /**
-     * Where a server answered, the connection's own fields are the data path's part; where the
-     * recorder waited, HAProxy's timeouts closed the connection after the answer.
-     */
+    /** Normalizes what the clients received. If a server responded, the connection fields are the data path's concern. If the recorder waited, HAProxy's timeouts closed the connection after the response. */
     private static List<String> clients(List<String> got, RecordedCase recorded) {
         Stream<String> messages = got.stream();
         if (!recorded.originGot.isEmpty()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which lines a frontend's options let through, and how severe they are (manual 8.3). */
+/** Tests which lines a frontend's options log, and at which severity (manual 8.3). */
 @Timeout(120)
 final class RequestLogTest {
 
@@ -119,7 +119,7 @@ final class RequestLogTest {
         log.ended(stream);
     }
 
-    /** What comes first of what an option lets through. */
+    /** Returns the first line that an option lets through. */
     private String lines(String option, Consumer<Stream> events) throws Exception {
         String config =
                 """

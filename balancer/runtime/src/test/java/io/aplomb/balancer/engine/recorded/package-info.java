@@ -1,6 +1,4 @@
-/**
- * Replays what was recorded from HAProxy 2.6 against the rules, answers and persistence of here.
- */
+/** Replays recordings of HAProxy 2.6 against Aplomb's rules, local responses and persistence. */
 @NullMarked
 package io.aplomb.balancer.engine.recorded;
 

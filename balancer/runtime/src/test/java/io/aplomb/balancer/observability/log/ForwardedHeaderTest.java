@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lines recorded from HAProxy 2.6.12, which got the same messages by UDP. */
+/** Compares lines with those recorded from HAProxy 2.6.12 for the same UDP messages. */
 final class ForwardedHeaderTest {
 
     private static final int DAEMON = 3;

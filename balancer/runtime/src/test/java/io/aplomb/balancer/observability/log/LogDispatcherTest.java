@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The way of lines to real sockets on the loopback address. */
+/** Tests the delivery of log lines to real sockets on the loopback address. */
 @Timeout(120)
 final class LogDispatcherTest {
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Syslog in by UDP and out again. */
+/** Tests receiving syslog over UDP and forwarding it. */
 @Timeout(60)
 final class LogIntakeTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What rings keep, and how their receivers get it. */
+/** Tests the contents of rings and their delivery to receivers. */
 @Timeout(60)
 final class RingsTest {
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Samples as HAProxy's exporter gives them for the same configuration. */
+/** Compares samples with those of HAProxy's exporter for the same configuration. */
 class PrometheusTextTest {
 
     private final SampleProxies sample = new SampleProxies();

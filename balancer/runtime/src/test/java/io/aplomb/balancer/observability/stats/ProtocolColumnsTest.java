@@ -14,9 +14,7 @@ class ProtocolColumnsTest {
     private static final String REQUEST = "GET / HTTP/1.1\r\nhost: h\r\n\r\n";
     private static final String RESPONSE = "HTTP/1.1 204 No Content\r\n\r\n";
 
-    /**
-     * HTTP/1.1 from the client to the first proxy, HTTP/2 to the second, HTTP/1.1 to the server.
-     */
+    /** Uses HTTP/1.1 from the client to the first proxy, HTTP/2 to the second, and HTTP/1.1 to the server. */
     @Test
     void requests_oneAnsweredAndOneNot_countForTheVersionOfEachHop() {
         String config =
@@ -46,7 +44,7 @@ class ProtocolColumnsTest {
         }
     }
 
-    /** The columns that are not 0. */
+    /** Returns the non-zero columns. */
     private static String shown(Consumer<StatsRow.Builder> columns) {
         StatsRow.Builder builder = StatsRow.builder(RowKind.FRONTEND, 1, 0);
         columns.accept(builder);

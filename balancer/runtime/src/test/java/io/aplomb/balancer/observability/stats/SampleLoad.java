@@ -4,7 +4,7 @@ import io.aplomb.balancer.state.Gauge;
 import io.aplomb.balancer.state.RateLimit;
 import io.aplomb.balancer.transport.Pipes;
 
-/** A process that has taken on nothing yet. */
+/** Test fixture for a process without any load. */
 public final class SampleLoad implements ProcessLoad {
 
     private final Gauge tlsConnections = new Gauge();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A configuration at work without sockets, for tests of what is told about it. */
+/** Running proxies without sockets, for tests of statistics and runtime commands. */
 public final class SampleProxies implements ServerControl {
 
     public static final String CONFIG =
@@ -85,7 +85,7 @@ public final class SampleProxies implements ServerControl {
         return reader().read(running);
     }
 
-    /** Servers whose sessions were ended. */
+    /** Returns the names of the servers whose sessions were closed. */
     public List<String> killed() {
         return killed;
     }

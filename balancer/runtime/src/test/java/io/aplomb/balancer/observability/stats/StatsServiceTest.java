@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Configuration manual 4.2 "stats enable" and following. */
+/** Tests "stats enable" and the following keywords (configuration manual 4.2). */
 class StatsServiceTest {
 
     private final SampleProxies sample = new SampleProxies();
@@ -172,7 +172,7 @@ class StatsServiceTest {
         return backend.read(server, ServerHealth::statusText);
     }
 
-    /** {@code if TRUE} asks nothing of the client. */
+    /** Returns a context that fails on any use, since {@code if TRUE} reads nothing from the client. */
     private static SampleContext noClient() {
         InvocationHandler unasked =
                 (_, method, _) -> {

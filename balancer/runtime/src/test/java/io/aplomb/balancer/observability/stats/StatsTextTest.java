@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lines were compared with those of HAProxy 2.6 for the same configuration. */
+/** The expected lines were compared with those of HAProxy 2.6 for the same configuration. */
 class StatsTextTest {
 
     private final StatsSnapshot snapshot = new SampleProxies().snapshot();

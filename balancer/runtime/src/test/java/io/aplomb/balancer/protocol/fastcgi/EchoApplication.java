@@ -8,13 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A FastCGI application that answers each request with its body, on connections that may be shared.
- */
+/** Test FastCGI application that echoes each request body and supports multiplexed connections. */
 public final class EchoApplication {
     private EchoApplication() {}
 
-    /** Serves one connection to its end. */
+    /** Serves one connection until it closes. */
     public static void serve(Wire wire) {
         Map<Integer, List<String>> bodies = new HashMap<>();
         for (String header = wire.read(Records.HEADER_BYTES);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server that speaks FastCGI, played octet by octet. */
+/** Tests the proxy against a scripted FastCGI server, byte by byte. */
 class FastCgiServerTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

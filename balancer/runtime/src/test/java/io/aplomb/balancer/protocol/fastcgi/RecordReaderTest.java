@@ -23,7 +23,7 @@ class RecordReaderTest {
         return out.writeZero(padding);
     }
 
-    /** What an application says, in pieces of a size. */
+    /** Decodes the application's output, fed in pieces of the given size. */
     private static String read(ByteBuf all, int pieceBytes) {
         RecordReader reader = new RecordReader();
         List<String> said = new ArrayList<>();
@@ -60,7 +60,7 @@ class RecordReaderTest {
                         record(Records.END_REQUEST, REQUEST, "\0\0\0\0\0\0\0\0", 8));
         for (int size = 1; size <= all.capacity(); size++) {
             assertThat(read(all.duplicate(), size))
-                    .as("pieces of %d octets", size)
+                    .as("pieces of %d bytes", size)
                     .isEqualTo("one two [Errors[text=oh], OutputEnd[], End[accepted=true]]");
         }
     }
@@ -79,7 +79,7 @@ class RecordReaderTest {
                 .isEqualTo(" [Malformed[]]");
     }
 
-    /** Whatever comes, reading ends and keeps no more than a record. */
+    /** For any input, reading terminates and buffers at most one record. */
     @Test
     void octetsWithoutSense_areReadToTheirEnd() {
         SplittableRandom random = new SplittableRandom(10);

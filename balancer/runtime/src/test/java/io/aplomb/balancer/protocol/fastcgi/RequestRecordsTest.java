@@ -33,7 +33,7 @@ class RequestRecordsTest {
         return Unpooled.copiedBuffer(text, StandardCharsets.ISO_8859_1);
     }
 
-    /** Each record as type, id and length of its content, or the content where it is short. */
+    /** Describes each record by type, id and content length, or by its content if that is short. */
     private List<String> records() {
         List<String> all = new ArrayList<>();
         while (sent.isReadable()) {

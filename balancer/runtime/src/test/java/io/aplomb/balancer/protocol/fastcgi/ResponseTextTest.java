@@ -56,7 +56,7 @@ class ResponseTextTest {
         assertThat(response.endsWithConnection()).isFalse();
     }
 
-    /** What follows an answer would be taken for the next one by whoever shares the connection. */
+    /** On a shared connection, data after a response would be mistaken for the next response. */
     @Test
     void octetsBehindTheBody_goNowhere() {
         assertThat(whole(HttpMethod.GET, "Content-Length: 2\r\n\r\nhiHTTP/1.1 200 OK"))

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compressed bodies, octet by octet; which responses are compressed is in compression.vtc. */
+/** Tests compressed bodies byte by byte. compression.vtc covers which responses are compressed. */
 class CompressionTest {
 
     private static final int GZIP_HEADER_BYTES = 10;
@@ -42,7 +42,7 @@ class CompressionTest {
         client.send("GET / HTTP/1.1\r\nhost: h\r\naccept-encoding: gzip, deflate\r\n\r\n");
     }
 
-    /** Twice on one connection: the second response gets a used compressor. */
+    /** Sends two requests on one connection, so that the second response gets a reused compressor. */
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "deflate", "raw-deflate", "identity"})
     void body_large_isWholeAgainAtTheClient(String algorithm) throws IOException {
@@ -62,7 +62,7 @@ class CompressionTest {
         }
     }
 
-    /** Half of it cannot be made smaller, half of it much. */
+    /** Returns text of which half is incompressible and half highly compressible. */
     private static String text() {
         byte[] noise = new byte[200_000];
         new Random(7).nextBytes(noise);
@@ -173,7 +173,7 @@ class CompressionTest {
         return client.readHead().contains("gzip");
     }
 
-    /** All chunks to the last one, whose trailers are left. */
+    /** Reads all chunks including the last, leaving the trailers unread. */
     private static byte[] body(Wire client) {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         byte[] chunk = chunk(client);

@@ -10,12 +10,12 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A server answers before it reads the body; the client has sent all, and leaves. */
+/** Tests a server that responds before reading the body, while the client has sent everything and disconnects. */
 class EarlyResponseTest {
     private static final String ANSWER = "HTTP/1.1 204 No Content\r\n\r\n";
     private static final String PIECE = "x".repeat(10_000);
 
-    /** More than the server's socket holds, less than the proxy's buffer. */
+    /** Larger than the server's socket buffer, smaller than the proxy's buffer. */
     private static final int PIECES = 60;
 
     private static final int BODY_BYTES = PIECES * PIECE.length();

@@ -8,7 +8,7 @@ import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
 
-/** Requests and responses that pass as they should: RFC 9112, manual chapter 4. */
+/** Tests normal forwarding of requests and responses (RFC 9112, manual chapter 4). */
 class ForwardingTest {
 
     private static String config(ScriptedServer server, String... lines) {
@@ -94,7 +94,7 @@ class ForwardingTest {
         }
     }
 
-    /** More than one buffer comes before the server is there, and less than it takes at once. */
+    /** More than one buffer arrives before the server connects, but less than the server accepts at once. */
     @Test
     void body_pausedBeforeTheServerWasThere_isReadOn() {
         try (ScriptedServer origin = ScriptedServer.listening();

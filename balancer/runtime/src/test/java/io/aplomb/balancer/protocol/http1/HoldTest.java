@@ -24,13 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** {@code option hold}: requests outlive their servers. */
+/** Tests {@code option hold}, with which requests survive server failures. */
 class HoldTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-    /** After a refusal the next try comes after {@code timeout connect}, if that is short. */
+    /** After a refused connection, the next attempt follows after {@code timeout connect} if that is short. */
     private static RunningProxy proxy(String... lines) {
         return RunningProxy.start(
                 """
@@ -221,7 +221,7 @@ class HoldTest {
         }
     }
 
-    /** All servers end, with whatever they were asked, and come back on the same ports. */
+    /** All servers stop, dropping their requests, and restart on the same ports. */
     @Test
     void restartOfAllServersUnderLoad_losesNoRequest() throws Exception {
         AtomicBoolean enough = new AtomicBoolean();

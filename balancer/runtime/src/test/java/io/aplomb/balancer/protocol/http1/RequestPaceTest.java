@@ -8,7 +8,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Rules that hold a request up, or say how often it is tried. */
+/** Tests rules that delay a request or set its number of retries. */
 @Timeout(60)
 class RequestPaceTest {
 

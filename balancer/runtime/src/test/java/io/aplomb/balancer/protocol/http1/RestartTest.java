@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code option hold}: which POST is sent again when its server stops, and which never. */
+/** Tests which POST requests {@code option hold} resends when their server stops, and which it never does. */
 class RestartTest {
 
     private static final String POST = "POST / HTTP/1.1\r\nContent-Length: 4\r\n\r\nbody";
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-    /** Enough for the kernel to begin to delay its acknowledgements. */
+    /** Enough requests for the kernel to start delaying its acknowledgements. */
     private static final int EARLIER_REQUESTS = 20;
 
     private final ScriptedServer origin = ScriptedServer.listening();
@@ -56,10 +56,7 @@ class RestartTest {
         assertThat(client.readMessage()).endsWith("ok");
     }
 
-    /**
-     * The loop learns of all that happens meanwhile in one round, and in that order if it has
-     * polled once before. The outcome must be the same in any order.
-     */
+    /** Blocks the loop, so that it sees all events that happen meanwhile in one round, in order if it has polled once before. The outcome must not depend on the order. */
     private static void whileTheLoopIsBusy(RunningProxy proxy, Runnable events) {
         var pool =
                 (ServerPool)
@@ -104,7 +101,7 @@ class RestartTest {
         }
     }
 
-    /** A server that stops resets what waits in an idle connection, or to be accepted. */
+    /** A stopping server resets idle connections with unread data, and connections waiting to be accepted. */
     @Test
     void post_resetWithRetryOn_isSentAgainAsOftenAsRetriesSays() {
         try (RunningProxy proxy = proxy("retry-on conn-failure empty-response");

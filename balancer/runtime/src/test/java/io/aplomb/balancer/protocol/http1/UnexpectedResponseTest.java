@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server that answers out of turn, or reads a request otherwise than the proxy, does no harm. */
+/** Tests that a server does no harm by sending unsolicited responses or by parsing a request differently from the proxy. */
 class UnexpectedResponseTest {
     private static final String OK = "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok";
 
@@ -36,7 +36,7 @@ class UnexpectedResponseTest {
         origin.close();
     }
 
-    /** The server's end, after it has read the head. */
+    /** Sends a request and returns the server's end, after it has read the head. */
     private Wire ask(String fields) {
         client.send("GET / HTTP/1.1\r\nhost: h\r\n" + fields + "\r\n\r\n");
         Wire server = origin.accept();
@@ -53,7 +53,7 @@ class UnexpectedResponseTest {
         assertThat(client.readToEnd()).isEmpty();
     }
 
-    /** The server may have taken the body for the beginning of another request. */
+    /** The server may have parsed the body as the start of another request. */
     @Test
     void connection_answeredBeforeItsBody_servesNoOtherClient() {
         Wire server = ask("content-length: 9").send(OK);

@@ -9,7 +9,7 @@ import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
 
-/** Clients that take their answers late. */
+/** Tests clients that are slow to read their responses. */
 class UnreadAnswersTest {
     private static final String BODY = "x".repeat(10_000);
     private static final String CONFIG =
@@ -35,7 +35,8 @@ class UnreadAnswersTest {
 
     @Test
     void endOfAnAnswer_notTakenYet_outlastsTheKeepAliveTimeout() throws Exception {
-        // The rule keeps the kernel's share small, so that the answer stays with the proxy.
+        // The rule keeps the kernel's buffer small, so that the response stays queued in the
+        // proxy.
         String config =
                 "global\ntune.bufsize 400000\n"
                         + CONFIG.replace(

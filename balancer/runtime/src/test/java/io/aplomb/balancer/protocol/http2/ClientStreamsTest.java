@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clients that speak HTTP/2 to servers that do not: RFC 9113. */
+/** Tests HTTP/2 clients with HTTP/1.1 servers (RFC 9113). */
 class ClientStreamsTest {
 
     private static RunningProxy proxy(ScriptedServer origin, String... lines) {
@@ -197,7 +197,7 @@ class ClientStreamsTest {
         }
     }
 
-    /** What would become another request, or another field, behind the proxy. */
+    /** These fields would turn into another request or another field behind the proxy. */
     @ParameterizedTest
     @CsvSource({
         "transfer-encoding, chunked",
@@ -228,7 +228,7 @@ class ClientStreamsTest {
         }
     }
 
-    /** What is too much of one body must not become the next request to the server. */
+    /** Excess body data must not become the next request to the server. */
     @Test
     void body_longerThanItsLength_isRefused() throws Exception {
         try (ScriptedServer origin = ScriptedServer.listening();
@@ -273,7 +273,8 @@ class ClientStreamsTest {
             for (int i = 0; i < 3_000 && client.isOpen(); i++) {
                 client.get("/" + i).reset();
             }
-            // The kernel may throw the last word away, as more of its resets are unread.
+            // The kernel may discard the final GOAWAY, because more of the client's resets are
+            // unread.
             assertThat(client.awaitFarewell()).isIn("ENHANCE_YOUR_CALM", "closed");
         }
     }

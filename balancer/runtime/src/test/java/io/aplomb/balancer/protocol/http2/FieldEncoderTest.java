@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Netty's decoder is the judge. */
+/** Tests the encoder against Netty's decoder. */
 class FieldEncoderTest {
     private final FieldEncoder encoder = new FieldEncoder();
     private final DefaultHttp2HeadersDecoder decoder =

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The floods of RFC 9113 section 10.5, by a client that never reads: each loses its connection. */
+/** Tests that each flood of RFC 9113 section 10.5, sent by a client that never reads, closes its connection. */
 class FloodTest {
-    /** Far more than the kernel's buffers hide. */
+    /** Far more than the kernel can buffer. */
     private static final int MAX_BYTES = 64 << 20;
 
     private static Arguments flood(String name, String opening, IntFunction<String> ofStream) {

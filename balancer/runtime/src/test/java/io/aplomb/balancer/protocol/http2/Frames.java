@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Wire;
 import java.nio.ByteBuffer;
 
-/**
- * HTTP/2 frame by frame (RFC 9113 section 4.1), for what no library would send. Texts are octets.
- */
+/** Builder and reader of raw HTTP/2 frames (RFC 9113 section 4.1), for input that no library would send. Strings hold one byte per char. */
 public final class Frames {
     public static final int DATA = 0;
     public static final int HEADERS = 1;
@@ -22,7 +20,7 @@ public final class Frames {
     public static final int END_STREAM = 1;
     public static final int END_HEADERS = 4;
 
-    /** What a client says first. */
+    /** The client connection preface, with empty SETTINGS. */
     public static final String PREFACE =
             "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(SETTINGS, 0, 0, "");
 
@@ -34,17 +32,17 @@ public final class Frames {
         return number(payload.length() << 8 | type) + (char) flags + number(stream) + payload;
     }
 
-    /** Four octets, the highest first. */
+    /** Encodes a 32-bit big-endian integer. */
     public static String number(int value) {
         return new String(ByteBuffer.allocate(4).putInt(value).array(), ISO_8859_1);
     }
 
-    /** A literal field (RFC 7541 section 6.2.2); both texts shorter than 127. */
+    /** Encodes a literal field (RFC 7541 section 6.2.2). Name and value must be shorter than 127 bytes. */
     public static String field(String name, String value) {
         return "\0" + (char) name.length() + name + (char) value.length() + value;
     }
 
-    /** The field block of a request. */
+    /** Returns the field block of a request. */
     public static String request(String method, String path) {
         return field(":method", method)
                 + field(":scheme", "http")
@@ -56,7 +54,7 @@ public final class Frames {
         return frame(HEADERS, END_HEADERS | END_STREAM, stream, request("GET", path));
     }
 
-    /** Its body is still to come. */
+    /** Returns the HEADERS frame of a POST whose body is still to be sent. */
     public static String post(int stream, String path) {
         return frame(HEADERS, END_HEADERS, stream, request("POST", path));
     }
@@ -65,7 +63,7 @@ public final class Frames {
         return frame(WINDOW_UPDATE, 0, stream, number(bytes));
     }
 
-    /** Reads up to a frame of that type, and returns its payload. */
+    /** Reads up to the next frame of the given type and returns its payload. */
     public static String await(Wire wire, int type) {
         while (true) {
             byte[] head = wire.readBytes(HEAD_BYTES);

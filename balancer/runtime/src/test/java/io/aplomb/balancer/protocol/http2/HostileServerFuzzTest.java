@@ -25,11 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Fuzz target for what a server of HTTP/2 can do with frames. Inputs are read, and searched for, as
- * those of {@link FramingFuzzTest}. The server sends them on each connection after the first
- * request, and ends.
- */
+/** Fuzz target for the frames of an HTTP/2 server. Inputs are replayed and searched for as in {@link FramingFuzzTest}. The server sends them on each connection after the first request, then closes. */
 class HostileServerFuzzTest {
     private static final Pattern INTERIM =
             Pattern.compile("\\A(?:HTTP/1.1 1\\d\\d \r\n(?:[^\r\n]++\r\n)*+\r\n)*+");
@@ -105,7 +101,7 @@ class HostileServerFuzzTest {
         assertThat(Faults.bugs()).isEqualTo(bugs);
     }
 
-    /** One final response comes, and nothing behind its length that could pass for another. */
+    /** Exactly one final response must arrive, with no trailing data that could be mistaken for another. */
     private static void askByHttp1() {
         try (Wire client = proxy.connect("f")) {
             String all =
@@ -123,7 +119,7 @@ class HostileServerFuzzTest {
         }
     }
 
-    /** A download, an upload that goes on and a tunnel: each ends, without any timeout. */
+    /** A download, an unfinished upload and a tunnel must each end without relying on a timeout. */
     private static void askByHttp2() {
         String tunnel = Frames.request("CONNECT", "/") + Frames.field(":protocol", "websocket");
         try (Wire client = proxy.connect("f")) {

@@ -36,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A client that speaks HTTP/2 with prior knowledge and tells the frames it gets as texts. */
+/** Test client that uses HTTP/2 with prior knowledge and reports received frames as text. */
 public final class Http2Client implements AutoCloseable {
 
     private static final long PATIENCE_S = 60;
@@ -90,7 +90,7 @@ public final class Http2Client implements AutoCloseable {
         return !farewell.isDone();
     }
 
-    /** Why the other end goes: the error of its GOAWAY, or "closed" without one. */
+    /** Waits for the peer to end the connection. Returns its GOAWAY error, or "closed" if it sent none. */
     String awaitFarewell() throws Exception {
         return farewell.get(PATIENCE_S, TimeUnit.SECONDS);
     }
@@ -120,13 +120,13 @@ public final class Http2Client implements AutoCloseable {
         group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 
-    /** One stream; what comes on it is told as text, {@code END} where the other side ends it. */
+    /** One stream. Received frames are reported as text, with {@code END} when the peer ends the stream. */
     public static final class Exchange extends ChannelInboundHandlerAdapter {
 
         private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
         private final CompletableFuture<Http2StreamChannel> opened = new CompletableFuture<>();
 
-        /** The channel after all that was asked for so far. */
+        /** Completes with the channel after all writes requested so far. */
         private CompletableFuture<Http2StreamChannel> stream = opened;
 
         private void begin(Future<?> opening, Http2Headers headers, boolean last) {
@@ -136,7 +136,7 @@ public final class Http2Client implements AutoCloseable {
             }
         }
 
-        /** Sends on the stream once it is open; a closed connection opens none. */
+        /** Writes a frame once the stream is open. On a closed connection, it never opens. */
         private void write(Http2StreamFrame frame) {
             stream =
                     stream.thenApply(
@@ -161,7 +161,7 @@ public final class Http2Client implements AutoCloseable {
             write(new DefaultHttp2ResetFrame(Http2Error.CANCEL));
         }
 
-        /** All that comes until the stream ends, adjacent data put together. */
+        /** Returns all frames until the stream ends, merging adjacent data. */
         List<String> readAll() throws InterruptedException {
             List<String> all = new ArrayList<>();
             String frame = next();
@@ -183,7 +183,7 @@ public final class Http2Client implements AutoCloseable {
         public String next() throws InterruptedException {
             String frame = frames.poll(PATIENCE_S, TimeUnit.SECONDS);
             if (frame == null) {
-                throw new AssertionError("nothing came");
+                throw new AssertionError("no frame arrived");
             }
             return frame;
         }

@@ -8,7 +8,7 @@ import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Flow control, limits and the reuse of channels, frame by frame. */
+/** Tests flow control, limits and channel reuse, frame by frame. */
 @SuppressWarnings("NullAway.Init") // each test calls start
 class MultiplexerTest {
     private static final String OK = "HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\nhello";

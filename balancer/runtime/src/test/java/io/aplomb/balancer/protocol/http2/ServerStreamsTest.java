@@ -10,10 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Servers that speak HTTP/2: {@code server ... proto h2}. The server is another proxy, in front of
- * one whose octets are seen.
- */
+/** Tests HTTP/2 servers ({@code server ... proto h2}). The server is a second proxy, in front of a scripted origin. */
 class ServerStreamsTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
 
@@ -49,7 +46,7 @@ class ServerStreamsTest {
                         .formatted(origin.port(), options));
     }
 
-    /** The server's next connection, after it has sent these settings. */
+    /** Returns the server's next connection, after it has sent these settings. */
     private static Wire greeted(ScriptedServer origin, String settings) {
         Wire server = origin.accept();
         server.readUntil("SM\r\n\r\n");
@@ -66,7 +63,7 @@ class ServerStreamsTest {
                         Frames.field(":status", "204")));
     }
 
-    /** What gRPC needs: streams from end to end, {@code te: trailers}, and trailers. */
+    /** Covers what gRPC needs: end-to-end streams, {@code te: trailers}, and trailers. */
     @Test
     void stream_passesWholeFromEndToEnd() throws Exception {
         try (ScriptedServer origin = ScriptedServer.listening();
@@ -169,7 +166,7 @@ class ServerStreamsTest {
                 RunningProxy behind = behind(origin);
                 RunningProxy front = front(behind);
                 Wire client = front.connect("f")) {
-            // Key and answer are those of RFC 6455 section 1.3.
+            // The key and accept value are from RFC 6455 section 1.3.
             client.send(
                     "GET /chat HTTP/1.1\r\nHost: h\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
                             + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");

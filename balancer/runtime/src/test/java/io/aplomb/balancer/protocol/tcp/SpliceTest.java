@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sessions whose bytes pass through pipes. */
+/** Tests sessions whose data is spliced through pipes. */
 class SpliceTest {
 
-    /** More than the socket buffers below hold, by far. */
+    /** Far more than the socket buffers used below can hold. */
     private static final byte[] BULK = new byte[4 << 20];
 
     static {
@@ -67,7 +67,7 @@ class SpliceTest {
                 () -> "" + pipes(proxy).used());
     }
 
-    /** The first bytes of a response are copied: rules may look at them. */
+    /** Exchanges the first bytes of a response, which are copied because rules may inspect them. */
     private Wire greeted(Wire client) {
         Wire server = origin.accept().send("hi");
         client.expect("hi");

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** TCP mode: relaying, half-closing, content rules, failures. */
+/** Tests TCP mode: relaying, half-close, content rules and failures. */
 class TcpSessionTest {
 
     private static RunningProxy proxy(int port, String front, String back) {
@@ -46,7 +46,7 @@ class TcpSessionTest {
         }
     }
 
-    /** Both peers finish sending while the other is slow: nothing may be lost. */
+    /** Each peer finishes sending while the other is slow; no data may be lost. */
     @RepeatedTest(20)
     void session_large_isComplete() {
         byte[] much = new byte[20 << 20];
@@ -139,7 +139,7 @@ class TcpSessionTest {
         }
     }
 
-    /** The first packet of a client whose token names that port of 127.0.0.1, octets in reverse. */
+    /** Returns the first packet of a client whose token names this port of 127.0.0.1, in reversed byte order. */
     private static String connectionRequest(int port) {
         int reversed = Short.toUnsignedInt(Short.reverseBytes((short) port));
         String cookie = "Cookie: msts=16777343." + reversed + ".0000\r\n";

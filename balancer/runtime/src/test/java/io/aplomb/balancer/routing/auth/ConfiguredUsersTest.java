@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Passwords hashed by the {@code openssl passwd} and {@code mkpasswd} programs. */
+/** Uses passwords hashed by the {@code openssl passwd} and {@code mkpasswd} programs. */
 final class ConfiguredUsersTest {
 
     @ParameterizedTest

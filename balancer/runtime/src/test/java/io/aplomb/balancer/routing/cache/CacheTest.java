@@ -125,12 +125,12 @@ class CacheTest {
             slow.getOutputStream().write(request.getBytes(US_ASCII));
             proxy.nextLog();
             slow.shutdownOutput();
-            client.send(GET).readMessage(); // by now the loop has seen that end
+            client.send(GET).readMessage(); // By now the loop has seen the end of input.
             assertThat(slow.getInputStream().readAllBytes().length).isGreaterThan(body.length());
         }
     }
 
-    /** Rules choose a backend by Host, and the next proxy drops what Connection names. */
+    /** Rules select a backend by Host, and the next proxy drops the fields that Connection names. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -149,7 +149,7 @@ class CacheTest {
         fetch(GET, response);
     }
 
-    /** A request that has to reach the server. */
+    /** Sends a request that must reach the server. */
     private void fetch(String request, String response) {
         client.send(request);
         Wire origin = server.accept();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answers are those of HAProxy 2.6 with {@code compression algo gzip deflate raw-deflate}. */
+/** Compares results with those of HAProxy 2.6 for {@code compression algo gzip deflate raw-deflate}. */
 class AcceptedCodingTest {
 
     private static final List<Algorithm> ALLOWED =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Four machines that talk in an order which a seed decides. */
+/** Simulates four peers that exchange messages in a seeded random order. */
 class PeerMeshTest {
 
     private final List<Machine> machines = Stream.of("a", "b", "c", "d").map(Machine::new).toList();

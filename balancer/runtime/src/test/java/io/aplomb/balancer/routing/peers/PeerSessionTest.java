@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Two machines that talk, without a network between them. */
+/** Tests the message exchange between two peers without a network. */
 class PeerSessionTest {
 
     private static final long EXPIRE_MS = 60_000;
@@ -32,7 +32,7 @@ class PeerSessionTest {
         one.set("a", 7);
         assertThat(exchange()).isEqualTo(1);
         assertThat(two.get("a")).isEqualTo(7);
-        assertThat(exchange()).as("all is said").isZero();
+        assertThat(exchange()).as("no updates are pending").isZero();
         two.set("a", 8);
         assertThat(exchange()).isEqualTo(1);
         assertThat(one.get("a")).isEqualTo(8);
@@ -104,11 +104,11 @@ class PeerSessionTest {
             assertThat(exchange()).isEqualTo(1);
             one.connect();
             two.connect();
-            assertThat(exchange()).as("nothing is told twice").isZero();
+            assertThat(exchange()).as("nothing is sent twice").isZero();
         }
     }
 
-    /** Both know already what there is to know. */
+    /** Connects two peers that have both completed their resync. */
     private void talkAsOldFriends() throws PeerFault {
         for (Machine machine : List.of(one, two)) {
             machine.resync.tick(Resync.PATIENCE_MS);
@@ -121,7 +121,7 @@ class PeerSessionTest {
         return exchange(one, two);
     }
 
-    /** Lets both speak until neither has more to say; how many entries were told. */
+    /** Exchanges messages until neither side has any pending, and returns the number of entries sent. */
     private int exchange(Machine left, Machine right) throws PeerFault {
         int entries = 0;
         int told;

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/**
- * What HAProxy 2.6.12 said when it was asked for all of its tables. They were filled by {@code set
- * table}, so their rates are those of counters never used.
- */
+/** Replays a full resync recorded from HAProxy 2.6.12. Its tables were filled by {@code set table}, so their rate counters were never used. */
 class RecordedLessonTest {
 
     private static final String V6 = "0a82080502763605104000";
@@ -108,7 +105,7 @@ class RecordedLessonTest {
                 .replaceAll("0x[0-9a-f]+: ", "");
     }
 
-    /** Stores are {@code TYPE}, {@code TYPE(PERIOD)}, {@code TYPE*ELEMENTS} or both. */
+    /** Creates a table. Each store is {@code TYPE}, {@code TYPE(PERIOD)}, {@code TYPE*ELEMENTS} or both combined. */
     private static StickTable table(
             String name, KeyType type, int length, long expireMs, String stores) {
         List<Store> parsed =

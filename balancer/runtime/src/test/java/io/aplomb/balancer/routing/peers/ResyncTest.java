@@ -11,9 +11,9 @@ class ResyncTest {
     @Test
     void onePeerAtATime_isAsked_untilOneKnowsAll() {
         assertThat(resync.asks("a")).isTrue();
-        assertThat(resync.asks("b")).as("a is teaching").isFalse();
+        assertThat(resync.asks("b")).as("a is the resync source").isFalse();
         resync.taught("a", false, 1_000);
-        assertThat(resync.asks("a")).as("it knows no more").isFalse();
+        assertThat(resync.asks("a")).as("it has no further entries").isFalse();
         assertThat(resync.asks("b")).isTrue();
         resync.taught("b", true, 2_000);
         assertThat(resync.isComplete()).isTrue();

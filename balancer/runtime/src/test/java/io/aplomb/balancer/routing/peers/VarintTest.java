@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The limits of each length are those of peers-v2.0.txt. */
+/** The boundary values for each length come from peers-v2.0.txt. */
 class VarintTest {
 
     @ParameterizedTest

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The value of a dynamic cookie is the one HAProxy 2.6 made of the same key, address and port. */
+/** Compares dynamic cookie values with those that HAProxy 2.6 computed from the same key, address and port. */
 final class ServerCookieTest {
 
     private static final String CONFIG =

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Random operations on a table and on a plain list that does the same slowly. */
+/** Applies random operations to a table and to a simple list-based reference model. */
 class StickTableModelTest {
 
     private static final int SIZE = 12;

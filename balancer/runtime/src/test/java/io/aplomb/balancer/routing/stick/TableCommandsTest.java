@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The expected answers are those of HAProxy 2.6 to the same commands. */
+/** The expected responses are those of HAProxy 2.6 to the same commands. */
 class TableCommandsTest {
 
     private long nowMs = 5_000;

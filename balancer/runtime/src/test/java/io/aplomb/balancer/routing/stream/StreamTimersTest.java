@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** HAProxy manual 8.4: timers of a session. */
+/** Tests the session timers (HAProxy manual 8.4). */
 final class StreamTimersTest {
 
     private static final long MS = 1_000_000;

@@ -8,7 +8,7 @@ import io.aplomb.balancer.routing.stream.Termination.RequestCookie;
 import io.aplomb.balancer.routing.stream.Termination.ResponseCookie;
 import org.junit.jupiter.api.Test;
 
-/** HAProxy manual 8.5: session state at disconnection. */
+/** Tests the session state at disconnection (HAProxy manual 8.5). */
 final class TerminationTest {
 
     private final Termination termination = new Termination();

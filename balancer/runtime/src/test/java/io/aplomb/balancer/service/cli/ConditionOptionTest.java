@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code -cc} ends as HAProxy 2.6 does. */
+/** Verifies that {@code -cc} gives the same exit codes as HAProxy 2.6. */
 class ConditionOptionTest {
     @ParameterizedTest
     @CsvSource(

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code -dD}. */
+/** Tests the {@code -dD} option. */
 class DiagnosticOptionTest {
 
-    /** Valid, and without a listener, so that no run goes on to serve. */
+    /** Valid but without a listener, so that no run starts serving. */
     private static final String CONFIG =
             """
             global

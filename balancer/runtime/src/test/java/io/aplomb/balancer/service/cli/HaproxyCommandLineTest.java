@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** HAProxy management.txt section 3, "Starting HAProxy". */
+/** Tests the syntax of HAProxy's management.txt section 3, "Starting HAProxy". */
 class HaproxyCommandLineTest {
     @Test
     void files_repeatedAndAfterTwoDashes_keepTheirOrder() throws UsageException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Signals and the background, with real processes around a scripted engine. */
+/** Tests signals and daemon mode with real processes and a scripted engine. */
 @Timeout(60)
 class ProxyProcessTest {
     @TempDir private Path folder;

@@ -5,16 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The command line around a scripted engine, as a process of its own. */
+/** Runs the proxy command line with a scripted engine in a separate process. */
 public final class ScriptedMain {
     private ScriptedMain() {}
 
-    /**
-     * Runs {@code aplomb proxy}.
-     *
-     * @param words how the engine behaves ({@code serve}, {@code daemon}, {@code fail}), then the
-     *     proxy's words
-     */
+    /** Runs {@code aplomb proxy}. @param words the engine's behaviour ({@code serve}, {@code daemon} or {@code fail}), then the proxy's arguments */
     public static void main(String[] words) {
         ScriptedProgram program = new ScriptedProgram();
         switch (words[0]) {

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/**
- * An engine that does nothing but remember what it was asked: what the command line does around one
- * is the test.
- */
+/** A fake engine that only records its calls, for testing the command line around it. */
 public final class ScriptedProgram implements ProxyProgram {
     private final List<String> calls = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);

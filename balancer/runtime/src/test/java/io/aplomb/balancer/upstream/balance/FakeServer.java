@@ -1,6 +1,6 @@
 package io.aplomb.balancer.upstream.balance;
 
-/** A candidate whose figures a test sets. */
+/** A candidate whose weight and load the test sets. */
 final class FakeServer implements Candidate {
 
     final String name;

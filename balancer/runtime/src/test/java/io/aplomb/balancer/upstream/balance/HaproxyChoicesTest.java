@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Sends the keys of the recorded HAProxy runs through the balancers of the same settings. */
+/** Replays the keys of recorded HAProxy runs through balancers with the same settings. */
 class HaproxyChoicesTest {
 
     private static final int[] IDS = {10, 7, 301};

@@ -68,7 +68,7 @@ class LeastLoadBalancerTest {
         balancer.update(List.of(a, c.connections(2)));
         assertThat(balancer.pick(Picks.selection())).isSameAs(a);
         a.connections(1);
-        assertThat(balancer.pick(Picks.selection())).as("nobody idle: as sed").isSameAs(c);
+        assertThat(balancer.pick(Picks.selection())).as("no idle server: same as sed").isSameAs(c);
     }
 
     @Test
@@ -87,7 +87,7 @@ class LeastLoadBalancerTest {
         assertThat(spread(2)).isLessThan(spread(1) / 2);
     }
 
-    /** Difference of loads after many long sessions on equal servers. */
+    /** Returns the load difference between equal servers after many long sessions. */
     private static int spread(int draws) {
         var servers =
                 IntStream.rangeClosed(1, 8)

@@ -11,7 +11,7 @@ class LeastTimeBalancerTest {
     private final MovingAverage ofA = new MovingAverage();
     private final MovingAverage ofB = new MovingAverage();
 
-    /** While a answers in 10. */
+    /** Returns the server selected at the given time while server a has a response time of 10. */
     private String chosenAt(long nowMs) {
         ofA.add(10, nowMs);
         Balancer<FakeServer> balancer = Balancers.leastTime(server -> server.id == 1 ? ofA : ofB);

@@ -34,7 +34,7 @@ class LocalityBalancerTest {
         FakeServer home = pick(balancer, "k", 0);
         all.forEach(server -> server.connections(5));
         home.connections(11);
-        assertThat(pick(balancer, "k", 1)).as("nobody is under half its weight").isSameAs(home);
+        assertThat(pick(balancer, "k", 1)).as("no server is under half its weight").isSameAs(home);
         FakeServer idle = home == c ? b : c;
         idle.connections(4);
         assertThat(pick(balancer, "k", 2)).isSameAs(idle);
@@ -103,7 +103,9 @@ class LocalityBalancerTest {
         long later = 1 + LocalityBalancer.SHRINK_AFTER_MS;
         assertThat(pick(balancer, "k", later)).isSameAs(second);
         home.connections(0);
-        assertThat(pick(balancer, "k", later + 1)).as("the set is one again").isSameAs(second);
+        assertThat(pick(balancer, "k", later + 1))
+                .as("the set has one server again")
+                .isSameAs(second);
     }
 
     @Test

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
-/** Sequences of choices as strings of server names. */
+/** Test fixtures that record a sequence of selections as a string of server names. */
 final class Picks {
 
     private static final long SEED = 42;

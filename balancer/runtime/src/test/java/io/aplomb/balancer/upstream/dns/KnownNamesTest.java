@@ -19,7 +19,7 @@ class KnownNamesTest {
     private static final Liking V4 = new Liking(true, List.of());
     private static final Liking V6 = new Liking(false, List.of());
 
-    /** Missing records count for 5 s more, absent names 30 s, refusals 2 s, silence 10 s. */
+    /** Hold periods: 5 s for missing records, 30 s for NXDOMAIN, 2 s for refusals and 10 s for timeouts. */
     private static final Hold HOLD = new Hold(10_000, 5_000, 30_000, 2_000, 10_000, 20_000);
 
     private final KnownNames names = new KnownNames(HOLD);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A name server on a port of 127.0.0.1 (RFC 1035), whose zone a test changes as it likes. */
+/** Minimal name server on 127.0.0.1 (RFC 1035) whose zone a test can change at any time. */
 public final class SmallNameServer implements AutoCloseable {
 
     private static final int HEADER = 12;
@@ -36,7 +36,7 @@ public final class SmallNameServer implements AutoCloseable {
         this.socket = socket;
     }
 
-    /** Answers until it is closed. */
+    /** Starts a server that runs until it is closed. */
     public static SmallNameServer start() throws IOException {
         SmallNameServer server =
                 new SmallNameServer(
@@ -50,7 +50,7 @@ public final class SmallNameServer implements AutoCloseable {
         return socket.getLocalPort();
     }
 
-    /** The name has these IPv4 addresses from now on; without any there is no such name. */
+    /** Sets the IPv4 addresses of a name. Without addresses, the name does not exist. */
     public void host(String name, String... addresses) throws IOException {
         List<Entry> entries = new java.util.ArrayList<>();
         for (String each : addresses) {
@@ -59,7 +59,7 @@ public final class SmallNameServer implements AutoCloseable {
         zone.put(name, entries);
     }
 
-    /** The name is a service on one port of a host. */
+    /** Sets the SRV record of a name. */
     public void service(String name, String host, int port, int weight) throws IOException {
         ByteArrayOutputStream data = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(data);
@@ -74,12 +74,12 @@ public final class SmallNameServer implements AutoCloseable {
         zone.put(name, List.of(new Entry(TYPE_SRV, data.toByteArray())));
     }
 
-    /** From now on the target of a service comes with the address 127.0.0.8. */
+    /** Makes SRV responses include the address 127.0.0.8 for their target. */
     public void sendAdditionalRecords() {
         additional = true;
     }
 
-    /** Answers one question that comes over TCP. */
+    /** Answers one query over TCP. */
     public void answerOn(Wire wire) {
         try (wire) {
             byte[] answer = answer(wire.readBytes(ByteBuffer.wrap(wire.readBytes(2)).getChar()));
@@ -98,7 +98,7 @@ public final class SmallNameServer implements AutoCloseable {
                 socket.send(new DatagramPacket(answer, answer.length, question.getSocketAddress()));
             }
         } catch (IOException closed) {
-            // The test is over.
+            // The test has finished.
         }
     }
 

@@ -8,10 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Manual 5.2 "agent-check". States, texts and numbers are those HAProxy 2.6 showed when an agent
- * said the same.
- */
+/** Tests "agent-check" (manual 5.2) against the states, messages and numbers that HAProxy 2.6 showed for the same agent replies. */
 class ServerAgentTest {
 
     private static final FarmCounts COUNTS = new FarmCounts(2, 0, 0, 0, 0);
@@ -106,7 +103,7 @@ class ServerAgentTest {
         assertThat(health.timesDown()).isEqualTo(1);
         health.checkEnded(OK, 2);
         assertThat(health.up()).isFalse();
-        assertThat(say("100%")).as("no word about the health").isEmpty();
+        assertThat(say("100%")).as("the reply has no health status").isEmpty();
         assertThat(lines(say("up")))
                 .containsExactly(
                         "Server be/s1 is UP, reason: Layer7 check passed, code: 0, info: \"via agent"
@@ -189,7 +186,7 @@ class ServerAgentTest {
         assertThat(health.agent().last()).isEqualTo(REFUSED);
         say("down");
         health.agentEnded(new AgentAnswer.Failure(REFUSED), 2);
-        assertThat(health.statusText()).as("down it stays").isEqualTo("DOWN (agent)");
+        assertThat(health.statusText()).as("stays down").isEqualTo("DOWN (agent)");
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The expected lines are those HAProxy 2.6 wrote in the same situations. */
+/** The expected lines are those that HAProxy 2.6 logged in the same situations. */
 class ServerHealthTest {
 
     private static final FarmCounts COUNTS = new FarmCounts(2, 0, 0, 0, 0);
@@ -347,7 +347,7 @@ class ServerHealthTest {
         health.checkEnded(OK, 0);
         assertThat(health.stateForServer()).isEqualTo("UP");
         health.drain(0);
-        assertThat(health.stateForServer()).as("drain is not told").isEqualTo("UP");
+        assertThat(health.stateForServer()).as("drain is not reported").isEqualTo("UP");
         health.checkEnded(new CheckResult(CheckStatus.L7_OK_CONDITIONAL, 404, 1, ""), 1);
         assertThat(health.stateForServer()).isEqualTo("NOLB");
         health.checkEnded(ERROR, 2);

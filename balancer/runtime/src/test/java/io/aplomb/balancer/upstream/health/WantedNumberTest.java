@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The answers are those HAProxy 2.6 gave to "set weight" and "set maxconn server". */
+/** Compares results with HAProxy 2.6's responses to "set weight" and "set maxconn server". */
 class WantedNumberTest {
 
     private static final int INITIAL = 10;

@@ -102,7 +102,7 @@ class MirrorTest {
         try (RunningProxy front =
                         RunningProxy.start(config.formatted(real.port(), proxy.port("f")));
                 Wire caller = front.connect("f")) {
-            // The other proxy mirrors what it gets in turn.
+            // The second proxy in turn mirrors what it receives.
             caller.send(GET).expect(OK);
             assertThat(shadow.accept().readHead()).startsWith("GET /get ");
             caller.send(CHUNKED + "2\r\nab\r\n0\r\n\r\n").expect(OK);

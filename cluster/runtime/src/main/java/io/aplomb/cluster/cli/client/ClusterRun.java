@@ -19,14 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * One of the programs of the cluster's hands, in the process that was called: it is carried out
- * here when it works on a file, by the daemon when it works on the cluster.
- */
+/** Client-side entry point of the cluster commands. A command that works on a file runs in this process; one that works on the cluster is sent to the daemon. */
 public final class ClusterRun {
     private static final int FAILED = 1;
 
-    /** Other variables mean nothing to these programs. */
+    /** Prefixes of the environment variables that these commands use. No others are passed on. */
     private static final List<String> VARIABLES =
             List.of("OCF_", "CIB_", "PCMK_", "CRM_", "LANG", "LC_", "USER", "SUDO_USER", "APLOMB_");
 
@@ -36,9 +33,7 @@ public final class ClusterRun {
     private final PrintStream err;
     private final AgentCatalog agents;
 
-    /**
-     * @param agents of this machine
-     */
+    /** Creates an instance. @param agents the agents installed on this machine */
     public ClusterRun(
             Map<String, String> environment,
             InputStream in,
@@ -52,12 +47,7 @@ public final class ClusterRun {
         this.err = err;
     }
 
-    /**
-     * Runs a program.
-     *
-     * @param program as a link would name it: {@code pcs}, {@code crm_mon}
-     * @return the exit code
-     */
+    /** Runs a command. @param program the program name, such as {@code pcs} or {@code crm_mon} @return the exit code */
     public int run(String program, List<String> words) {
         try {
             return dispatch(program, new ArrayList<>(words));
@@ -111,7 +101,7 @@ public final class ClusterRun {
                 new ToolCall(caller, words, new FileCluster(caller, file)));
     }
 
-    /** Takes {@code --state} away. */
+    /** Removes {@code --state} from the arguments and returns the state directory. */
     private StateDirectory state(List<String> words) throws CommandFailure {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);

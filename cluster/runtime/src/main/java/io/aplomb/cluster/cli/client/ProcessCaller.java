@@ -15,7 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** The process that was called. */
+/** {@link Caller} backed by the streams, files and terminal of the current process. */
 final class ProcessCaller implements Caller {
     private final AdminRequest request;
     private final InputStream in;
@@ -60,7 +60,7 @@ final class ProcessCaller implements Caller {
     public void writeFile(String path, byte[] content) throws IOException {
         Path target = Path.of(path).toAbsolutePath();
         if (Files.exists(target) && !Files.isRegularFile(target)) {
-            Files.write(target, content); // a pipe, a terminal
+            Files.write(target, content); // such as a pipe or a terminal
             return;
         }
         try {
@@ -89,7 +89,7 @@ final class ProcessCaller implements Caller {
         }
     }
 
-    /** As other programs say it. */
+    /** Returns the reason in the wording of strerror(3). */
     private static String reason(FileSystemException refused) {
         return switch (refused) {
             case NoSuchFileException _ -> "No such file or directory";

@@ -10,10 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A terminal that passes on each key at once, without showing it: what {@code stty -icanon -echo}
- * makes of it. It is put right again when the process ends.
- */
+/** Terminal that delivers each key immediately without echoing it, as after {@code stty -icanon -echo}. The normal mode is restored when the process exits. */
 final class RawTerminal {
     private static final int QUEUE = 64;
 
@@ -23,7 +20,7 @@ final class RawTerminal {
 
     private RawTerminal() {}
 
-    /** The next key; empty when none was pressed in time. */
+    /** Returns the next key, or empty on timeout. */
     static synchronized Optional<Character> key(InputStream in, long waitMs) throws IOException {
         RawTerminal terminal = open;
         if (terminal == null) {
@@ -49,7 +46,7 @@ final class RawTerminal {
                                             try {
                                                 stty("icanon", "echo");
                                             } catch (IOException gone) {
-                                                // no terminal is left to be put right
+                                                // there is no terminal left to restore
                                             }
                                         }));
         Thread _ = Thread.ofVirtual().name("keys").start(() -> read(in));
@@ -65,7 +62,7 @@ final class RawTerminal {
         }
     }
 
-    /** Rows and columns; those of a terminal of old where it does not say. */
+    /** Returns the number of rows and columns, or 24 by 80 if they cannot be determined. */
     static int[] size() {
         try {
             Process stty =

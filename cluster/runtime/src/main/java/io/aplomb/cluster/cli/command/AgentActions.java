@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code resource debug-start} and its like: an agent is run here, and what it says is shown. */
+/** Executes {@code resource debug-start} and related commands, which run an agent on this node and show its output. */
 final class AgentActions {
     private static final Duration LIMIT = Duration.ofSeconds(100);
 

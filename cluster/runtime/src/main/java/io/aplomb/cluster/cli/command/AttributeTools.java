@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 
 /** The programs {@code crm_attribute}, {@code crm_master} and {@code attrd_updater}. */
 public final class AttributeTools {
-    /** Pacemaker's exit code for what is not there. */
+    /** Pacemaker's exit code for a missing object (CRM_EX_NOSUCH). */
     private static final int NO_SUCH = 105;
 
     private static final int MAX_TRIES = 10;
@@ -21,7 +21,7 @@ public final class AttributeTools {
 
     private AttributeTools() {}
 
-    /** {@code crm_attribute}. */
+    /** Runs {@code crm_attribute}. */
     public static int attribute(ToolCall call) throws CommandFailure, InterruptedException {
         Options options =
                 Options.parse(
@@ -49,7 +49,7 @@ public final class AttributeTools {
                         .orElseThrow(
                                 () ->
                                         new CommandFailure(
-                                                64, List.of("crm_attribute: name it with -n")));
+                                                64, List.of("crm_attribute: specify the attribute name with -n")));
         boolean ofNode =
                 promotion.isPresent()
                         || options.has("node")
@@ -73,7 +73,7 @@ public final class AttributeTools {
                 : lasting(call, options, node, name);
     }
 
-    /** {@code crm_master}: the promotion score of the resource whose agent asks. */
+    /** Runs {@code crm_master}, which manages the promotion score of the calling agent's resource. */
     public static int master(ToolCall call) throws CommandFailure, InterruptedException {
         Options options =
                 Options.parse(
@@ -98,7 +98,7 @@ public final class AttributeTools {
                 "master-" + resource);
     }
 
-    /** {@code attrd_updater}. */
+    /** Runs {@code attrd_updater}. */
     public static int updater(ToolCall call) throws CommandFailure, InterruptedException {
         Options options =
                 Options.parse(
@@ -189,7 +189,7 @@ public final class AttributeTools {
         return Optional.empty();
     }
 
-    /** Of the sets below an element. */
+    /** Returns the value of a name-value pair in any set below an element. */
     private static Optional<String> value(Element owner, String name) {
         return owner.children().stream()
                 .flatMap(set -> set.children("nvpair").stream())
@@ -260,7 +260,7 @@ public final class AttributeTools {
         return 0;
     }
 
-    /** The owner with one pair of its first set changed; the set is made where there is none. */
+    /** Returns the owner with one pair of its first set changed. The set is created if there is none. */
     private static Element withPair(
             Element owner, String kind, String id, String name, Optional<String> value) {
         return owner.withChanged(
@@ -291,6 +291,6 @@ public final class AttributeTools {
                 return;
             }
         }
-        throw CommandFailure.because("the configuration is changed by somebody else all the time");
+        throw CommandFailure.because("the configuration keeps being changed concurrently");
     }
 }

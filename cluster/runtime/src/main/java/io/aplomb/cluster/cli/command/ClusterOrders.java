@@ -30,7 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Carries out what is asked of the cluster as such; what is asked of machines is passed on. */
+/** Executes cluster-level pcs requests, and delegates the machine-level ones to {@link Machines}. */
 final class ClusterOrders {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
@@ -54,7 +54,7 @@ final class ClusterOrders {
         this.configurations = configurations;
     }
 
-    /** The exit code; empty where the base is outdated and all has to be done again. */
+    /** Executes a request. Returns the exit code, or empty if the CIB changed concurrently and the command must be retried. */
     Optional<Integer> carryOut(ClusterOrder order, Element base, ToolCall call)
             throws CommandFailure, InterruptedException {
         return switch (order) {
@@ -76,14 +76,13 @@ final class ClusterOrders {
                 return checkpoint(checkpoint, call);
             }
             case ClusterOrder.Sync _ ->
-                    call.print("All nodes follow what the cluster agreed on by themselves.\n");
+                    call.print("All nodes synchronize the configuration automatically.\n");
             case ClusterOrder.Unblock unblock ->
                     Unblocking.run(unblock.force(), clock.millis(), call);
             case ClusterOrder.ExpectVotes _ ->
                     throw CommandFailure.because(
-                            "the votes are those of the members: change who belongs with 'aplomb"
-                                    + " cluster node add|remove' and 'aplomb quorum witness"
-                                    + " add|remove'");
+                            "the votes are determined by the membership: change it with 'aplomb"
+ + " cluster node add|remove' and 'aplomb quorum witness add|remove'");
             default -> {
                 return machines.carryOut(order, call);
             }
@@ -134,7 +133,7 @@ final class ClusterOrders {
     private static void fencings(ClusterOrder.FencingHistory history, ToolCall call)
             throws CommandFailure {
         if (history.action() != ClusterOrder.HistoryAction.SHOW) {
-            call.print("The history of fencing is part of what all nodes agree on.\n");
+            call.print("The fencing history is part of the replicated cluster state.\n");
             return;
         }
         List<FencingRecord> records =
@@ -233,7 +232,7 @@ final class ClusterOrders {
         return Optional.of(0);
     }
 
-    /** A file with a part of the base alone is as good as one with all of it. */
+    /** Reads a CIB file, which may contain either the whole CIB or only the given scope. */
     private static Element readPart(ToolCall call, String path, String scope)
             throws CommandFailure {
         String text = FileCluster.readText(call.caller(), path);
@@ -262,7 +261,7 @@ final class ClusterOrders {
         return read.get();
     }
 
-    /** What is not valid never gets into the cluster. */
+    /** Validates a CIB, so that an invalid one never reaches the cluster. */
     private static void check(Element cib) throws CommandFailure {
         Element _ = FileCluster.parse(CibWriter.write(cib), "new cib");
     }

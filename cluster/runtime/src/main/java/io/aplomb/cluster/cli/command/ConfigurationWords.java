@@ -29,13 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * The configuration as a whole: what it was, what differs, another one checked and applied, an old
- * one brought back.
- *
- * <p>A version is named by its number ({@code 0.12}) or by how far back it is ({@code 1} is the one
- * before the current).
- */
+/** Executes the commands that work on the whole configuration: history, diff, apply and rollback. <p>A version is identified by its number ({@code 0.12}) or by its distance from the current one ({@code 1} is the previous version). */
 public final class ConfigurationWords {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
@@ -43,22 +37,20 @@ public final class ConfigurationWords {
 
     private final InstantSource clock;
 
-    /**
-     * @param clock for the simulation of what a change leads to
-     */
+    /** Creates an instance. @param clock the time at which the effect of a change is simulated */
     public ConfigurationWords(InstantSource clock) {
         this.clock = clock;
     }
 
-    /** By the first words that lead to them. */
+    /** Returns the commands, keyed by their leading arguments. */
     public Map<String, Tool> words() {
-        Map<String, Tool> words = new LinkedHashMap<>();
-        words.put("config history", this::history);
-        words.put("config checkpoint", this::checkpoint);
-        words.put("config diff", this::diff);
-        words.put("config apply", this::apply);
-        words.put("config rollback", this::rollback);
-        return words;
+        Map<String, Tool> commands = new LinkedHashMap<>();
+        commands.put("config history", this::history);
+        commands.put("config checkpoint", this::checkpoint);
+        commands.put("config diff", this::diff);
+        commands.put("config apply", this::apply);
+        commands.put("config rollback", this::rollback);
+        return commands;
     }
 
     private int history(ToolCall call) throws CommandFailure, InterruptedException {
@@ -89,11 +81,11 @@ public final class ConfigurationWords {
                                     version.author(),
                                     version.comment()));
         }
-        call.print(text.isEmpty() ? "The configuration was not changed yet.\n" : text.toString());
+        call.print(text.isEmpty() ? "The configuration has not been changed yet.\n" : text.toString());
         return 0;
     }
 
-    /** The words of pcs for the same. */
+    /** Executes {@code config checkpoint}, the pcs syntax for the same operations. */
     int checkpoint(ToolCall call) throws CommandFailure, InterruptedException {
         List<String> words = call.words();
         List<String> rest = words.isEmpty() ? List.of() : words.subList(1, words.size());
@@ -119,7 +111,7 @@ public final class ConfigurationWords {
 
     private static String word(ToolCall call, int index) throws CommandFailure {
         if (index >= call.words().size()) {
-            throw CommandFailure.because("name a version, one of: aplomb config history");
+            throw CommandFailure.because("specify a version; see: aplomb config history");
         }
         return call.words().get(index);
     }
@@ -169,7 +161,7 @@ public final class ConfigurationWords {
         Arguments arguments = Arguments.of(call.words(), Set.of("--dry-run", "--wait"), Set.of());
         if (arguments.words().size() != 1) {
             throw CommandFailure.because(
-                    "name one file with a cluster information base, or - for standard input");
+                    "specify one CIB file, or - for standard input");
         }
         String path = arguments.words().getFirst();
         Element wanted = FileCluster.read(call.caller(), path);
@@ -184,7 +176,8 @@ public final class ConfigurationWords {
     private int rollback(ToolCall call) throws CommandFailure, InterruptedException {
         Arguments arguments = Arguments.of(call.words(), Set.of("--dry-run", "--wait"), Set.of());
         String name = arguments.words().isEmpty() ? "1" : arguments.words().getFirst();
-        // One state for both: "the one before" is the one before what is replaced.
+        // Use one state for both, so that the previous version is relative to the one being
+        // replaced.
         ClusterState state = call.cluster().agreed();
         ConfigurationVersion version = find(state, name);
         return take(
@@ -195,7 +188,7 @@ public final class ConfigurationWords {
                 "config rollback to " + version.version());
     }
 
-    /** Checked as a whole, told what it leads to, then taken as a whole. */
+    /** Validates a configuration, prints the actions that it would cause, and applies it atomically. */
     private int take(
             ToolCall call,
             Arguments arguments,
@@ -215,21 +208,21 @@ public final class ConfigurationWords {
                 TextDifference.of(
                         CibWriter.write(current.childOrEmpty("configuration")),
                         CibWriter.write(kept),
-                        "the configuration now",
+                        "current configuration",
                         comment);
         if (difference.isEmpty()) {
-            call.print("The configuration is this one already.\n");
+            call.print("The configuration is unchanged.\n");
             return 0;
         }
         String actions = actions(changed);
-        call.print(actions.isEmpty() ? "No resource is touched.\n" : actions);
+        call.print(actions.isEmpty() ? "No resource is affected.\n" : actions);
         if (arguments.has("--dry-run")) {
             call.print(difference);
             return 0;
         }
         if (call.cluster().store(current, changed, comment) == ClusterAccess.Stored.OUTDATED) {
             throw CommandFailure.because(
-                    "the configuration was changed by somebody else meanwhile; look again");
+                    "the configuration was changed concurrently; review it and try again");
         }
         if (wait.isPresent()) {
             Waiting.untilIdle(call.cluster().node(), wait.getAsLong());
@@ -237,10 +230,7 @@ public final class ConfigurationWords {
         return 0;
     }
 
-    /**
-     * Who belongs to the cluster is no matter of its configuration; what is said of those who do
-     * is.
-     */
+    /** Merges the node sections. The set of nodes stays that of the cluster, but their attributes come from the new configuration. */
     private static Element membersOf(Element current, Element wanted) {
         return current.withChildren(
                 current.children().stream()

@@ -9,11 +9,11 @@ import io.aplomb.cluster.node.NodeView;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Programs of Corosync, answered from the links between the nodes. */
+/** Implementations of Corosync's programs, based on the status of the links. */
 public final class CorosyncTools {
     private CorosyncTools() {}
 
-    /** {@code corosync-cfgtool -s}: the links of this node. */
+    /** Runs {@code corosync-cfgtool -s}, which shows the links of this node. */
     public static int cfgtool(ToolCall call) throws CommandFailure {
         Options _ =
                 Options.parse("corosync-cfgtool", call.words(), "s:status", "b:brief", "n:nodes");
@@ -57,7 +57,7 @@ public final class CorosyncTools {
                 .anyMatch(link -> link.network() == network && link.up());
     }
 
-    /** {@code corosync-cmapctl}: members as keys and values; a word is the beginning of keys. */
+    /** Runs {@code corosync-cmapctl}, which shows the members as keys and values. An argument is a key prefix. */
     public static int cmapctl(ToolCall call) throws CommandFailure {
         Options options = Options.parse("corosync-cmapctl", call.words(), "b:binary", "g:get=");
         NodeView view = call.cluster().node().view();

@@ -10,12 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb links DIR}: one program under the names that scripts call. */
+/** The command {@code aplomb links DIR}, which creates symbolic links to this program under the names that scripts call. */
 public final class LinksCommand {
-    /** The word that leads here. */
+    /** The subcommand name. */
     public static final String NAME = "links";
 
-    /** The launcher knows what to do under each. */
+    /** The program names that the launcher recognizes. */
     static final List<String> NAMES =
             List.of(
                     "pcs",
@@ -33,7 +33,7 @@ public final class LinksCommand {
                     "haproxy",
                     "keepalived");
 
-    /** Set by the launcher: where it is itself. */
+    /** System property in which the launcher passes its own path. */
     private static final String LAUNCHER = "aplomb.program";
 
     private final PrintStream out;
@@ -44,13 +44,13 @@ public final class LinksCommand {
         this.err = err;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line specification. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "Makes links in a directory, so that scripts which say pcs, crm_mon,"
-                                + " haproxy ... call this program.");
+                        "Creates links in a directory, so that scripts that call pcs,"
+ + " crm_mon, haproxy ... run this program.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -58,16 +58,16 @@ public final class LinksCommand {
                         .required(true)
                         .type(String.class)
                         .paramLabel("DIR")
-                        .description("Where; it is made when it is not there.")
+                        .description("The directory; created if it does not exist.")
                         .build());
         return command;
     }
 
-    /** Makes them; files that are no links are left alone, and the exit code is 1 then. */
+    /** Creates the links. An existing file that is not a link is left unchanged, and the exit code is then 1. */
     public int run(ParseResult command) {
         String launcher = System.getProperty(LAUNCHER, "");
         if (launcher.isEmpty()) {
-            err.println("Error: links lead to the launcher: start the program with ./aplomb");
+            err.println("Error: the links must point to the launcher: start the program with ./aplomb");
             return 1;
         }
         try {
@@ -85,7 +85,7 @@ public final class LinksCommand {
             Path link = directory.resolve(name);
             if (Files.exists(link, java.nio.file.LinkOption.NOFOLLOW_LINKS)
                     && !Files.isSymbolicLink(link)) {
-                err.println("Error: " + link + " is there already, and is no link");
+                err.println("Error: " + link + " already exists and is not a link");
                 code = 1;
                 continue;
             }

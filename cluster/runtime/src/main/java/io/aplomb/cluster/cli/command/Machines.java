@@ -7,29 +7,25 @@ import io.aplomb.cluster.cli.status.Starts;
 import io.aplomb.cluster.pcs.ClusterOrder;
 import java.util.Map;
 
-/** What is done to machines, this one and others, rather than to what the cluster agreed on. */
+/** Executes the requests that act on local or remote machines instead of the replicated state. */
 public interface Machines {
-    /** What there is in a process that is no daemon. */
+    /** Returns an implementation that rejects all requests, for processes other than the daemon. */
     static Machines none() {
         return (_, _) -> {
-            throw CommandFailure.because("this is done by the daemon: aplomb daemon");
+            throw CommandFailure.because("this command requires the daemon: aplomb daemon");
         };
     }
 
-    /** Words about machines that pcs does not have, by the first words that lead to them. */
+    /** Returns the machine-level commands that pcs does not have, keyed by their leading arguments. */
     default Map<String, Tool> words() {
         return Map.of();
     }
 
-    /** What starts with this machine. */
+    /** Returns the boot settings of this machine. */
     default Starts starts() {
         return new Starts(false, false);
     }
 
-    /**
-     * Carries an order out that is about machines.
-     *
-     * @return the exit code
-     */
+    /** Executes a machine-level request. @return the exit code */
     int carryOut(ClusterOrder order, ToolCall call) throws CommandFailure, InterruptedException;
 }

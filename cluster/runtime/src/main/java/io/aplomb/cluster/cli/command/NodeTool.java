@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 public final class NodeTool {
     private NodeTool() {}
 
-    /** Runs it. */
+    /** Runs the program. */
     public static int run(ToolCall call) throws CommandFailure {
         Options options =
                 Options.parse(

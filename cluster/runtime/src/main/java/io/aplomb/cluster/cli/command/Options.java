@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Options as getopt_long(3) takes them apart: letters together, a value behind its letter or in the
- * next word. Pure.
- */
+/** Options parsed as by getopt_long(3): short options may be combined, and a value may be attached or be the next argument. */
 final class Options {
     /** sysexits(3): EX_USAGE. */
     private static final int USAGE = 64;
@@ -21,13 +18,7 @@ final class Options {
 
     private Options() {}
 
-    /**
-     * Takes words apart.
-     *
-     * @param program for messages
-     * @param known letters with their words, such as {@code x:xml-file=}; one that ends with {@code
-     *     =} has a value
-     */
+    /** Parses a command line. @param program the program name, for messages @param known the options as short and long name, such as {@code x:xml-file=}; a trailing {@code =} means that it takes a value */
     static Options parse(String program, List<String> line, String... known) throws CommandFailure {
         Map<String, String> letters = new HashMap<>();
         for (String each : known) {
@@ -54,7 +45,7 @@ final class Options {
     private static List<String> usage(String program, String... known) {
         List<String> lines = new ArrayList<>();
         lines.add("Usage: " + program + " [OPTION]...");
-        lines.add("These options of the program of that name are understood:");
+        lines.add("The following options of the original program are supported:");
         for (String each : known) {
             int colon = each.indexOf(':');
             String letter = colon == 0 ? "    " : "-" + each.substring(0, colon) + ", ";

@@ -20,17 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The program {@code pcs}. What concerns the information base alone is decided by {@link Pcs};
- * words about machines, files and the state of the cluster have a tool of their own each.
- */
+/** The {@code pcs} command. {@link Pcs} handles everything that concerns only the CIB. Commands about machines, files and the cluster status are delegated to their own tools. */
 public final class PcsTool implements Tool {
-    /** Somebody who is always quicker is a mistake, not bad luck. */
+    /** Limit on retries after concurrent changes. Losing this many times in a row indicates a bug, not bad luck. */
     private static final int MAX_TRIES = 10;
 
-    /**
-     * What asks where a resource is, and how long it waits for the answer to be worth something.
-     */
+    /** The subcommands that depend on where a resource runs, and so first wait for the cluster to settle. */
     private static final Set<String> MOVES = Set.of("move", "move-with-constraint", "ban");
 
     private static final int SETTLE_SECONDS = 60;
@@ -38,22 +33,20 @@ public final class PcsTool implements Tool {
     private final Map<String, Tool> others;
     private final AgentCatalog agents;
 
-    /** The one whose words these are: scripts compare it. */
+    /** The imitated pcs version, which scripts check. */
     private static final String VERSION = "0.11.5";
 
     private final InstantSource clock;
     private final RuntimeOrders orders;
 
-    /**
-     * @param machines for what is asked of machines
-     */
+    /** Creates the command. @param machines executes the machine-level requests */
     public PcsTool(Machines machines, AgentCatalog agents, InstantSource clock) {
         StatusWords status = new StatusWords(clock, machines::starts);
         ConfigurationWords configurations = new ConfigurationWords(clock);
-        Map<String, Tool> words = new LinkedHashMap<>(status.words());
-        words.putAll(configurations.words());
-        words.putAll(machines.words());
-        this.others = Map.copyOf(words);
+        Map<String, Tool> commands = new LinkedHashMap<>(status.words());
+        commands.putAll(configurations.words());
+        commands.putAll(machines.words());
+        this.others = Map.copyOf(commands);
         this.agents = agents;
         this.clock = clock;
         this.orders =
@@ -81,13 +74,10 @@ public final class PcsTool implements Tool {
                 return code.get();
             }
         }
-        throw CommandFailure.because("the configuration is changed by somebody else all the time");
+        throw CommandFailure.because("the configuration keeps being changed concurrently");
     }
 
-    /**
-     * Where a resource may go is judged by where it comes to rest, not by where it is on its way: a
-     * script's next line comes sooner than what its last one set going is done.
-     */
+    /** Waits for the cluster to settle before a move or ban, which must be based on the resource's final location. A script usually issues its next command before the previous one has taken full effect. */
     private static void settle(ToolCall call) throws CommandFailure, InterruptedException {
         List<String> plain =
                 call.words().stream().filter(word -> !word.startsWith("-")).limit(2).toList();
@@ -102,12 +92,12 @@ public final class PcsTool implements Tool {
 
     private record Chosen(Tool tool, List<String> words) {}
 
-    /** The tool whose words these begin with, the most of them. */
+    /** Returns the tool whose key matches the most leading arguments. */
     private Optional<Chosen> other(List<String> words) {
         List<String> plain = words.stream().filter(word -> !word.startsWith("-")).limit(3).toList();
         for (int count = plain.size(); count > 0; count--) {
             Tool tool = others.get(String.join(" ", plain.subList(0, count)));
-            // a first word alone has a meaning, but not in front of another word
+            // A one-argument key matches only if no subcommand follows.
             if (tool != null && (count > 1 || plain.size() == 1)) {
                 return Optional.of(new Chosen(tool, without(words, plain.subList(0, count))));
             }
@@ -121,7 +111,7 @@ public final class PcsTool implements Tool {
         return rest;
     }
 
-    /** One attempt; empty where somebody else changed the configuration meanwhile. */
+    /** Makes one attempt. Returns empty if the configuration was changed concurrently. */
     private Optional<Integer> attempt(ToolCall call) throws CommandFailure, InterruptedException {
         Element cib = needsBase(call.words()) ? call.cluster().cib() : Element.of("cib", Map.of());
         PcsAnswer answer =
@@ -162,7 +152,7 @@ public final class PcsTool implements Tool {
         };
     }
 
-    /** They are this machine's, with a cluster or without one: no file takes its place. */
+    /** Returns whether the command lists or describes agents. Those always come from this machine, even when a file is used. */
     private static boolean asksForAgents(List<String> words) {
         return !needsBase(words)
                 && words.stream()
@@ -172,14 +162,14 @@ public final class PcsTool implements Tool {
                         .isPresent();
     }
 
-    /** What agents there are and how words are used is told without a cluster, too. */
+    /** Returns whether a command needs the CIB. Agent listings and help do not. */
     public static boolean needsBase(List<String> words) {
         List<String> plain = words.stream().filter(word -> !word.startsWith("-")).limit(2).toList();
         if (plain.isEmpty() || plain.contains("help") || words.contains("--help")) {
             return false;
         }
         if (plain.size() == 1) {
-            // these alone list what is configured, others how they are used
+            // Without a subcommand, these list the configuration. The others print their usage.
             return List.of(
                             "resource",
                             "constraint",
@@ -195,7 +185,7 @@ public final class PcsTool implements Tool {
                     !List.of("list", "describe", "standards", "providers", "agents")
                             .contains(plain.get(1));
             case "stonith" -> !List.of("list", "describe").contains(plain.get(1));
-            // what is done to machines is done before there is a cluster, too
+            // Machine-level commands also work before a cluster exists.
             case "cluster" ->
                     plain.get(1).startsWith("cib")
                             || List.of("verify", "standby", "unstandby").contains(plain.get(1));

@@ -8,15 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Where a resource runs, in the words of pcs.
- *
- * @param running nodes where it runs, by what it does there: {@code running}, {@code promoted},
- *     {@code unpromoted}
- */
+/** The nodes on which a resource runs, formatted as pcs does. @param running the nodes by role: {@code running}, {@code promoted} or {@code unpromoted} */
 record Places(Map<String, TreeSet<String>> running) {
 
-    /** Of a primitive, or of all inside a group or a clone. */
+    /** Returns the locations of a primitive, or of all members of a group or clone. */
     static Places of(Element cib, OffsetDateTime now, String resource) {
         Map<String, TreeSet<String>> running = new TreeMap<>();
         for (Picture.Copy copy : Picture.of(cib, now).copies()) {
@@ -77,7 +72,7 @@ record Places(Map<String, TreeSet<String>> running) {
         return running.isEmpty();
     }
 
-    /** {@code Resource 'vip' is running on node 'node1'}. */
+    /** Returns a sentence such as {@code resource 'vip' is running on node 'node1'}. */
     String text(String resource) {
         if (running.isEmpty()) {
             return "resource '%s' is not running on any node".formatted(resource);

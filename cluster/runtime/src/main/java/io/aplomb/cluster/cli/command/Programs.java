@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The programs of the cluster's hands, by name. */
+/** Registry of the cluster command-line programs, indexed by name. */
 public final class Programs {
-    /** Programs that take the cluster from a file where {@code CIB_file} names one. */
+    /** The programs that read the CIB from the file named by {@code CIB_file}, if it is set. */
     private static final Set<String> READ_VARIABLE =
             Set.of("crm_mon", "crm_verify", "crm_attribute", "crm_resource", "cibadmin");
 
@@ -23,16 +23,12 @@ public final class Programs {
         this.tools = tools;
     }
 
-    /** For the process that was called: what works on files. */
+    /** Returns the programs for the client process, where they can only work on files. */
     public static Programs withoutDaemon(AgentCatalog agents) {
         return of(Machines.none(), agents, InstantSource.system());
     }
 
-    /**
-     * All.
-     *
-     * @param machines for what is asked of machines
-     */
+    /** Returns all programs. @param machines executes the machine-level requests */
     public static Programs of(Machines machines, AgentCatalog agents, InstantSource clock) {
         Map<String, Tool> tools = new LinkedHashMap<>();
         TopTool top = new TopTool(clock);
@@ -66,12 +62,12 @@ public final class Programs {
         return new Programs(tools);
     }
 
-    /** All names. */
+    /** Returns the names of all programs. */
     public static Set<String> names() {
         return ClusterUsage.programs();
     }
 
-    /** The program of this name; there is one for each of {@link #names}. */
+    /** Returns the program with the given name, which must be one of {@link #names}. */
     public Tool find(String name) {
         Tool tool = tools.get(name);
         if (tool == null) {
@@ -80,10 +76,7 @@ public final class Programs {
         return tool;
     }
 
-    /**
-     * The file that a command line works on instead of the running cluster. What names it is taken
-     * away from the words.
-     */
+    /** Returns the file that a command line works on instead of the running cluster. For pcs, the {@code -f} option is removed from the arguments. */
     public Optional<String> file(
             String program, List<String> words, Map<String, String> environment) {
         if (program.equals("pcs")) {
@@ -116,7 +109,7 @@ public final class Programs {
         return Optional.empty();
     }
 
-    /** Whether a command line says the same whatever the cluster is like. */
+    /** Returns whether the output of a command line is independent of the cluster. */
     public static boolean needsNoCluster(String program, List<String> words) {
         if (!program.equals("pcs") && words.contains("--help")) {
             return true;

@@ -14,15 +14,13 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** The programs {@code crm_resource}, as scripts use it, and {@code cibadmin --query}. */
+/** The subset of {@code crm_resource} that scripts use, and {@code cibadmin --query}. */
 public final class ResourceTool {
     private static final int NO_SUCH = 105;
 
     private final InstantSource clock;
 
-    /**
-     * @param clock for rules with dates
-     */
+    /** Creates the programs. @param clock the time for evaluating date rules */
     public ResourceTool(InstantSource clock) {
         this.clock = clock;
     }
@@ -31,7 +29,7 @@ public final class ResourceTool {
         return OffsetDateTime.ofInstant(clock.instant(), ZoneId.systemDefault());
     }
 
-    /** {@code crm_resource}. */
+    /** Runs {@code crm_resource}. */
     public int resource(ToolCall call) throws CommandFailure, InterruptedException {
         Options options =
                 Options.parse(
@@ -91,8 +89,7 @@ public final class ResourceTool {
                                         new CommandFailure(
                                                 64,
                                                 List.of(
-                                                        "crm_resource: say what to do: -W, -L, -l,"
-                                                                + " -C, -R, --wait, -g, -q")));
+                                                        "crm_resource: specify an action: -W, -L, -l, -C, -R, --wait, -g, -q")));
         if (options.has("locate")) {
             return locate(call, copies, resource);
         }
@@ -161,7 +158,7 @@ public final class ResourceTool {
         return Optional.empty();
     }
 
-    /** {@code cibadmin --query}. */
+    /** Runs {@code cibadmin --query}. */
     public static int query(ToolCall call) throws CommandFailure, InterruptedException {
         Options options =
                 Options.parse(
@@ -170,8 +167,8 @@ public final class ResourceTool {
             throw new CommandFailure(
                     64,
                     List.of(
-                            "cibadmin: only --query is answered here; to change something: pcs, or"
-                                    + " aplomb cluster cib-push"));
+                            "cibadmin: only --query is supported; to make changes, use pcs or"
+ + " aplomb cluster cib-push"));
         }
         Element cib = call.cluster().cib();
         String scope = options.value("scope").orElse("");

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what a command asks of the running cluster beyond another configuration. */
+/** Executes the pcs requests that need more from the running cluster than a configuration change. */
 final class RuntimeOrders {
     private final InstantSource clock;
     private final ClusterOrders ofCluster;
@@ -30,12 +30,12 @@ final class RuntimeOrders {
         this.status = status;
     }
 
-    /** Carries out further words of the same command, on the base as it is then. */
+    /** Runs a follow-up pcs command against the CIB as it is at that time. */
     interface Further {
         int run(List<String> words) throws CommandFailure, InterruptedException;
     }
 
-    /** The exit code; empty where the base is outdated and all has to be done again. */
+    /** Executes a request. Returns the exit code, or empty if the CIB changed concurrently and the command must be retried. */
     Optional<Integer> carryOut(RuntimeRequest request, Element base, ToolCall call, Further further)
             throws CommandFailure, InterruptedException {
         return switch (request) {
@@ -69,7 +69,7 @@ final class RuntimeOrders {
             case RuntimeRequest.Relocate relocate -> relocate(relocate, base, call, further);
             case RuntimeRequest.ShowRelocation _ ->
                     call.print(Scheduler.decide(withoutStickiness(base), now()).summary());
-            default -> throw CommandFailure.because("this is not known to the daemon");
+            default -> throw CommandFailure.because("the daemon does not support this request");
         }
     }
 
@@ -199,15 +199,14 @@ final class RuntimeOrders {
         if (!stayed.equals(places)) {
             call.warn(
                     List.of(
-                            "Warning: the resource went back as soon as the constraint was taken"
-                                    + " away: "
+                            "Warning: the resource moved back as soon as the constraint was removed: "
                                     + stayed.text(move.resource())));
         }
         call.warn(List.of(stayed.text(move.resource())));
         return Optional.of(undone);
     }
 
-    /** Whether a resource is this one, or inside of it. */
+    /** Returns whether a name is the given resource or one of its members. */
     private static boolean concerns(Element cib, String resource, String name) {
         if (resource.equals(name)) {
             return true;
@@ -303,11 +302,11 @@ final class RuntimeOrders {
             }
         }
         if (moves.isEmpty()) {
-            call.print("Every resource is where it would be.\n");
+            call.print("Every resource is already on its preferred node.\n");
         }
     }
 
-    /** Resources that do not cling to where they are. */
+    /** Returns the element with every resource-stickiness set to 0. */
     private static Element withoutStickiness(Element element) {
         if (element.is("nvpair") && "resource-stickiness".equals(element.attribute("name"))) {
             return element.with("value", "0");

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a changed base would lead to. Pure. */
+/** Predicts the effects of a changed CIB by simulation. */
 final class Simulated {
     private Simulated() {}
 
-    /** The base after all that it leads to was done. */
+    /** Returns the CIB after all resulting actions have succeeded. */
     static Element after(Element cib, OffsetDateTime now) {
         return Scheduler.decide(cib, now).simulate(List.of()).cib();
     }
 
-    /** The names of resources that would stop, or be demoted, or be elsewhere, sorted. */
+    /** Returns the sorted names of the resources that would be stopped or demoted and, if {@code anyMove} is set, moved or promoted. */
     static List<String> affected(
             Element before, Element after, OffsetDateTime now, boolean anyMove) {
         Map<String, Picture.Copy> was = copies(before, now);

@@ -16,17 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * {@code quorum unblock}: nodes that did not come after a start are not waited for, for a person
- * says that they are off.
- */
+/** The command {@code quorum unblock}, with which an operator confirms that missing nodes are off, so that the cluster stops waiting for them. */
 final class Unblocking {
     private Unblocking() {}
 
-    /**
-     * @param force whether it was said that the nodes are off
-     * @param nowMs by the clock, in milliseconds since 1970
-     */
+    /** Executes the command. @param force whether the operator has confirmed that the nodes are off @param nowMs the current time in milliseconds since the epoch */
     static void run(boolean force, long nowMs, ToolCall call)
             throws CommandFailure, InterruptedException {
         ClusterNode node = call.cluster().node();
@@ -39,7 +33,7 @@ final class Unblocking {
         if (lack.isPresent() && !isPair(state.membership(), node.self())) {
             throw CommandFailure.because(
                     lack.get(),
-                    "  without a majority nothing can be agreed on. If %s never come back:"
+                    "  without a majority nothing can be committed. If %s will never return:"
                             .formatted(String.join(", ", absent)),
                     "  aplomb cluster stop --force, then aplomb cluster recover %s --force"
                             .formatted(node.self()));
@@ -47,7 +41,7 @@ final class Unblocking {
         String names = String.join(", ", absent);
         if (!force) {
             throw CommandFailure.because(
-                    "this goes on without %s: if one of them is not off, or reaches shared"
+                    "this continues without %s: if one of them is not off, or can access shared"
                                     .formatted(names)
                             + " resources, resources run twice and data is lost, use --force to"
                             + " override");
@@ -60,7 +54,7 @@ final class Unblocking {
                                     name, "off", FencingRecord.HUMAN, node.self(), true, nowMs, ""),
                             Command.RecordFencing.ANY_SESSION));
         }
-        call.warn(List.of("Quorum unblocked", "Not waited for any more: " + names));
+        call.warn(List.of("Quorum unblocked", "No longer waiting for: " + names));
     }
 
     private static boolean isPair(Membership membership, String self) {
@@ -77,7 +71,7 @@ final class Unblocking {
         return unheard;
     }
 
-    /** Nodes that may run something for all the cluster knows, or are waited for. */
+    /** Returns the nodes that are neither up nor known to be down, which may therefore be running resources. */
     private static List<String> unknown(ClusterState state) {
         Predicate<String> down =
                 name ->

@@ -2,7 +2,7 @@ package io.aplomb.cluster.cli.command;
 
 import io.aplomb.cluster.cli.ToolCall;
 
-/** {@code aplomb cluster unit}: the daemon as a unit of systemd. */
+/** The command {@code aplomb cluster unit}, which prints a systemd unit for the daemon. */
 final class UnitFile {
     private UnitFile() {}
 
@@ -22,7 +22,7 @@ final class UnitFile {
                 ExecStart=%s daemon
                 Restart=on-failure
                 RestartSec=1
-                # resources are the cluster's, not the unit's: they outlive a restart of the daemon
+                # resources belong to the cluster, not to this unit: they survive a daemon restart
                 KillMode=process
                 TimeoutStopSec=180
                 TasksMax=infinity

@@ -16,16 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The program {@code crm_verify}: what is wrong with a configuration. */
+/** The program {@code crm_verify}, which checks a configuration for errors. */
 public final class VerifyTool implements Tool {
     /** sysexits(3): EX_CONFIG. */
     private static final int BAD = 78;
 
     private final InstantSource clock;
 
-    /**
-     * @param clock for rules with dates
-     */
+    /** Creates the program. @param clock the time for evaluating date rules */
     public VerifyTool(InstantSource clock) {
         this.clock = clock;
     }
@@ -73,12 +71,12 @@ public final class VerifyTool implements Tool {
             return FileCluster.readText(call.caller(), options.value("xml-file").orElse("-"));
         }
         if (!options.has("live-check") && call.cluster().isLive()) {
-            throw new CommandFailure(64, List.of("crm_verify: name what to check: -L, or -x FILE"));
+            throw new CommandFailure(64, List.of("crm_verify: specify what to check: -L, or -x FILE"));
         }
         return CibWriter.write(call.cluster().cib());
     }
 
-    /** What is wrong, a line each. */
+    /** Returns the errors in a CIB, one per line. */
     List<String> problems(String text, String name) {
         Diagnostics diagnostics = new Diagnostics();
         Optional<Element> cib = CibReader.read(text, name, diagnostics);

@@ -9,21 +9,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** {@code --wait}: until the cluster has nothing left to do. */
+/** Implements {@code --wait}, which waits until the cluster has nothing left to do. */
 public final class Waiting {
-    /** That of pcs: an hour. */
+    /** The default timeout of pcs: one hour. */
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private static final Duration SLACK = Duration.ofSeconds(10);
 
     private Waiting() {}
 
-    /**
-     * Waits.
-     *
-     * @param seconds 0 for no limit but the longest
-     * @throws CommandFailure when that was not enough
-     */
+    /** Waits until the cluster is idle. @param seconds the timeout, or 0 for the default @throws CommandFailure on timeout */
     public static void untilIdle(ClusterNode node, long seconds)
             throws CommandFailure, InterruptedException {
         Duration limit = seconds == 0 ? LONGEST : Duration.ofSeconds(seconds);
@@ -32,7 +27,7 @@ public final class Waiting {
         }
     }
 
-    /** Waits, and says whether that was enough. */
+    /** Waits until the cluster is idle, and returns false on timeout. */
     static boolean isIdleWithin(ClusterNode node, long seconds)
             throws CommandFailure, InterruptedException {
         Duration limit = Duration.ofSeconds(seconds);

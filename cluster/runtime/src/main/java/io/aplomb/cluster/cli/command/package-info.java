@@ -1,4 +1,4 @@
-/** The words of pcs, carried out on a running cluster or on a file. */
+/** Execution of pcs commands against a running cluster or a CIB file. */
 @NullMarked
 package io.aplomb.cluster.cli.command;
 

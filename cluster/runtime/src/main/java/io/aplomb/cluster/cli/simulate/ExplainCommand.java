@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code aplomb explain RESOURCE|NODE -x cib.xml [-t TIME] [--lang fr]}. */
+/** The command {@code aplomb explain RESOURCE|NODE -x cib.xml [-t TIME] [--lang fr]}. */
 public final class ExplainCommand {
 
     public static final String NAME = "explain";
@@ -28,28 +28,26 @@ public final class ExplainCommand {
     private final PrintStream err;
     private final LiveBase live;
 
-    /** The information base of the cluster that this machine belongs to. */
+    /** Source of the CIB of the cluster that this machine belongs to. */
     public interface LiveBase {
-        /** Its text; empty where there is none, and why was told. */
+        /** Returns the CIB as XML, or empty after printing why it is unavailable. */
         Optional<byte[]> read();
     }
 
-    /**
-     * @param live is asked where no file is named
-     */
+    /** Creates the command. @param live the source of the CIB if no file is given */
     public ExplainCommand(PrintStream out, PrintStream err, LiveBase live) {
         this.out = out;
         this.err = err;
         this.live = live;
     }
 
-    /** What the command line accepts. */
+    /** Returns the command-line specification. */
     public static CommandSpec spec() {
         CommandSpec command = CommandSpec.create().name(NAME);
         command.usageMessage()
                 .description(
-                        "Tells why a resource is where it is, or what may run on a node, and what"
-                                + " would change it.");
+                        "Explains why a resource runs where it does, or what may run on a"
+ + " node, and what would change that.");
         command.addPositional(
                 PositionalParamSpec.builder()
                         .index("0")
@@ -62,10 +60,10 @@ public final class ExplainCommand {
                                 FILE,
                                 "CIB.XML",
                                 "--xml-file",
-                                "The cluster information base; the running cluster's if not given.")
+                                "The cluster information base (CIB); default: that of the running cluster.")
                         .build());
         command.addOption(
-                text(TIME, "TIME", "--set-datetime", "As if it were this time, as ISO 8601 has it.")
+                text(TIME, "TIME", "--set-datetime", "Evaluate as of this ISO 8601 time.")
                         .build());
         command.addOption(SpokenLanguage.option());
         return command;
@@ -80,7 +78,7 @@ public final class ExplainCommand {
                 .description(description);
     }
 
-    /** Tells; the exit code is 1 where the state or the name is no good. */
+    /** Prints the explanation. Returns 1 if the state or the name is invalid. */
     public int run(ParseResult command) {
         try {
             Optional<byte[]> base = Optional.empty();
@@ -95,7 +93,7 @@ public final class ExplainCommand {
             Optional<String> told =
                     Explanation.of(state.cib(), state.time().now(), name, language(command));
             if (told.isEmpty()) {
-                return failed("there is no resource and no node '" + name + "' in this state");
+                return failed("there is no resource or node '" + name + "' in this state");
             }
             out.print(told.get());
             out.flush();

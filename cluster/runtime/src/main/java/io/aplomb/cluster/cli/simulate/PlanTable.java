@@ -4,11 +4,11 @@ import io.aplomb.cluster.simulate.LossPlan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A plan of losses as a table that people read. Pure. */
+/** Formats a node-loss plan as a human-readable table. */
 final class PlanTable {
     private static final String GAP = "  ";
 
-    /** Longer lists go on in the next line. */
+    /** Maximum cell width. Longer lists wrap to the next line. */
     private static final int MAX_CELL_CHARS = 36;
 
     private final PlanWords words;
@@ -69,7 +69,7 @@ final class PlanTable {
         return "%s: %s %d > %d".formatted(overload.node(), kind, overload.used(), overload.limit());
     }
 
-    /** Items one after the other, in lines that are not too long. */
+    /** Joins items with commas and wraps them to the cell width. */
     private static List<String> cell(List<String> items) {
         if (items.isEmpty()) {
             return List.of("-");

@@ -3,14 +3,14 @@ package io.aplomb.cluster.cli.simulate;
 import io.aplomb.cluster.simulate.LossPlan;
 import java.util.List;
 
-/** The words of the table of losses, in two languages. */
+/** Localized text of the node-loss table, in English and French. */
 enum PlanWords {
     ENGLISH(
             List.of("lost", "quorum", "fencing", "does not survive", "overloaded", "may run twice"),
             "kept",
             "LOST",
             "resources",
-            "%d of %d losses harm nothing."),
+            "%d of %d losses have no impact."),
     FRENCH(
             List.of("perdu", "quorum", "isolement", "ne survit pas", "surchargé", "en double ?"),
             "gardé",
@@ -63,13 +63,14 @@ enum PlanWords {
         };
     }
 
-    /** What a reader has to know. */
+    /** Returns the explanatory notes printed below the table. */
     List<String> notes(boolean byUtilization) {
         if (this == ENGLISH) {
             return List.of(
-                    "Quorum: a vote for each node, more than half are needed; of two nodes, one.",
+                    "Quorum: each node has one vote and more than half are needed; with"
+ + " two nodes, one is enough.",
                     byUtilization
-                            ? "Overloaded: needs beyond the capacity of the node."
+                            ? "Overloaded: the demand exceeds the capacity of the node."
                             : "Overloaded: no utilization is configured, so resources are counted;"
                                     + " more than twice an even share is shown.",
                     "May run twice: active in two places, or started elsewhere while the lost node"

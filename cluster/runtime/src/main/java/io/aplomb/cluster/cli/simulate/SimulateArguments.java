@@ -8,14 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The words of one simulation, in the grammar of {@code crm_simulate}: letters may be joined
- * ({@code -Sx cib.xml}), a value may follow its letter at once ({@code -xcib.xml}) or an equals
- * sign ({@code --xml-file=cib.xml}). Words without a dash are ignored, as there.
- */
+/** Parsed arguments of one simulation, in the syntax of {@code crm_simulate}. Short options may be combined ({@code -Sx cib.xml}), and a value may be attached ({@code -xcib.xml}, {@code --xml-file=cib.xml}). As in {@code crm_simulate}, arguments without a leading dash are ignored. */
 record SimulateArguments(Map<SimulateOption, List<String>> given) {
 
-    /** The words are not understood; the message says which and why. */
+    /** Thrown for invalid arguments. The message names the argument and the reason. */
     static final class BadWords extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -112,18 +108,18 @@ record SimulateArguments(Map<SimulateOption, List<String>> given) {
         return given.containsKey(option);
     }
 
-    /** The last value given. */
+    /** Returns the last value of an option. */
     Optional<String> value(SimulateOption option) {
         List<String> values = values(option);
         return values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
     }
 
-    /** All values given. */
+    /** Returns all values of an option. */
     List<String> values(SimulateOption option) {
         return given.getOrDefault(option, List.of());
     }
 
-    /** The same with another file to read. */
+    /** Returns a copy with a different input file. */
     SimulateArguments reading(String file) {
         Map<SimulateOption, List<String>> changed = new EnumMap<>(SimulateOption.class);
         changed.putAll(given);

@@ -8,13 +8,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Many simulations in one process: a line {@code xml TAB output-file TAB arguments} each, answered
- * by a line each, in order.
- *
- * <p>The answer is {@code ok TAB xml} once the output is written, else {@code error: why TAB xml};
- * a bad line never ends the process. For one thread.
- */
+/** Runs many simulations in one process. Each input line has the form {@code xml TAB output-file TAB arguments} and produces one result line, in order. <p>The result is {@code ok TAB xml} once the output is written, or {@code error: reason TAB xml}. An invalid line never terminates the process. Not thread-safe. */
 final class SimulateBatch {
     private static final Logger LOG = LoggerFactory.getLogger(SimulateBatch.class);
     private static final int FIELDS = 3;
@@ -27,7 +21,7 @@ final class SimulateBatch {
         this.out = out;
     }
 
-    /** Answers each line; ends with the input. */
+    /** Processes each line until the end of the input. */
     void run(BufferedReader lines) throws IOException {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (!line.isBlank()) {
@@ -41,7 +35,7 @@ final class SimulateBatch {
         String[] fields = line.split("\t", FIELDS);
         String xml = fields[0];
         if (fields.length < 2 || fields[1].isBlank()) {
-            return "error: a line is: xml TAB output-file TAB arguments\t" + xml;
+            return "error: expected a line of the form: xml TAB output-file TAB arguments\t" + xml;
         }
         try {
             List<String> words = fields.length < FIELDS ? List.of() : ShellWords.of(fields[2]);
@@ -51,9 +45,9 @@ final class SimulateBatch {
         } catch (Simulator.Refused | SimulateArguments.BadWords refused) {
             return "error: " + inOneLine(refused.getMessage()) + '\t' + xml;
         } catch (RuntimeException | StackOverflowError bug) {
-            // the other lines are worth their answers; what happened here is told where bugs are
-            LOG.error("{}: a defect of this program", xml, bug);
-            return "error: a defect of this program: " + inOneLine(bug.toString()) + '\t' + xml;
+            // Log the bug and continue with the remaining lines.
+            LOG.error("{}: internal error", xml, bug);
+            return "error: internal error: " + inOneLine(bug.toString()) + '\t' + xml;
         }
     }
 

@@ -4,45 +4,41 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The options of {@code aplomb simulate}: those of {@code crm_simulate}, and its own.
- *
- * <p>Source: crm_simulate(8) of Pacemaker 2.1.5.
- */
+/** The options of {@code aplomb simulate}: those of {@code crm_simulate} plus Aplomb's own. <p>Source: crm_simulate(8) of Pacemaker 2.1.5. */
 enum SimulateOption {
     XML_FILE("-x", "--xml-file", "FILE", "read the state from this file"),
     XML_PIPE("-p", "--xml-pipe", "", "read the state from standard input"),
     RUN("-R", "--run", "", "show what would be done"),
-    SIMULATE("-S", "--simulate", "", "and do it on paper, and show what comes of it"),
+    SIMULATE("-S", "--simulate", "", "simulate the transition and show the resulting state"),
     IN_PLACE("-X", "--in-place", "", "like -S, and write the result back to the file"),
-    SHOW_SCORES("-s", "--show-scores", "", "show the scores by which places are chosen"),
-    SHOW_UTILIZATION("-U", "--show-utilization", "", "show capacities and what is left of them"),
-    QUIET("-Q", "--quiet", "", "print the scores only, where they are asked for"),
-    TEXT_FANCY("", "--text-fancy", "", "titles and bullets with -s and -U, too"),
+    SHOW_SCORES("-s", "--show-scores", "", "show the placement scores"),
+    SHOW_UTILIZATION("-U", "--show-utilization", "", "show total and remaining capacities"),
+    QUIET("-Q", "--quiet", "", "print only the scores, if requested"),
+    TEXT_FANCY("", "--text-fancy", "", "use titles and bullets even with -s and -U"),
     TIME("-t", "--set-datetime", "TIME", "decide as of this time (ISO 8601)"),
-    NODE_UP("-u", "--node-up", "NODE", "as if this node came back"),
-    NODE_DOWN("-d", "--node-down", "NODE", "as if it were shut down"),
-    NODE_FAIL("-f", "--node-fail", "NODE", "as if it were lost"),
-    OP_INJECT("-i", "--op-inject", "RESULT", "as if vip_monitor_10000@node1=7 had happened"),
-    RESOURCE_FAIL("", "--resource-fail", "RESOURCE", "as if its monitor failed where it runs"),
-    OP_FAIL("-F", "--op-fail", "RESULT", "if that is done in the simulation, it ends so"),
-    QUORUM("-q", "--quorum", "BOOL", "as if there were quorum, or none"),
-    WATCHDOG("-w", "--watchdog", "BOOL", "as if there were a watchdog, or none"),
-    TICKET_GRANT("-g", "--ticket-grant", "TICKET", "as if it were granted"),
-    TICKET_REVOKE("-r", "--ticket-revoke", "TICKET", "as if it were revoked"),
-    TICKET_STANDBY("-b", "--ticket-standby", "TICKET", "as if it were made standby"),
-    TICKET_ACTIVATE("-e", "--ticket-activate", "TICKET", "as if it were made active"),
-    SAVE_INPUT("-I", "--save-input", "FILE", "write the state, changed as asked for"),
-    SAVE_OUTPUT("-O", "--save-output", "FILE", "write the state at the end"),
-    SAVE_GRAPH("-G", "--save-graph", "FILE", "write what would be done, as XML"),
-    SAVE_DOT("-D", "--save-dotfile", "FILE", "write what would be done, in the DOT language"),
-    ALL_ACTIONS("-a", "--all-actions", "", "with -D: also what will not be done"),
-    PLAN("", "--plan", "", "lose each node, and each pair of nodes, in turn: a table"),
-    BATCH("", "--batch", "", "many simulations, one for each line of standard input"),
-    LANGUAGE("", "--lang", "en|fr", "the words of --plan"),
-    VERBOSE("-V", "--verbose", "", "taken, as crm_simulate takes it; without effect here"),
-    OUTPUT_AS("", "--output-as", "text", "taken for text; XML is not written"),
-    HELP("-h", "--help", "", "print this text and end");
+    NODE_UP("-u", "--node-up", "NODE", "simulate that this node comes online"),
+    NODE_DOWN("-d", "--node-down", "NODE", "simulate that this node shuts down"),
+    NODE_FAIL("-f", "--node-fail", "NODE", "simulate that this node fails"),
+    OP_INJECT("-i", "--op-inject", "RESULT", "inject a result such as vip_monitor_10000@node1=7"),
+    RESOURCE_FAIL("", "--resource-fail", "RESOURCE", "simulate a monitor failure where the resource runs"),
+    OP_FAIL("-F", "--op-fail", "RESULT", "give an operation this result if it is simulated"),
+    QUORUM("-q", "--quorum", "BOOL", "set whether the cluster has quorum"),
+    WATCHDOG("-w", "--watchdog", "BOOL", "set whether there is a watchdog"),
+    TICKET_GRANT("-g", "--ticket-grant", "TICKET", "grant this ticket"),
+    TICKET_REVOKE("-r", "--ticket-revoke", "TICKET", "revoke this ticket"),
+    TICKET_STANDBY("-b", "--ticket-standby", "TICKET", "put this ticket in standby"),
+    TICKET_ACTIVATE("-e", "--ticket-activate", "TICKET", "activate this ticket"),
+    SAVE_INPUT("-I", "--save-input", "FILE", "write the input state with the requested changes"),
+    SAVE_OUTPUT("-O", "--save-output", "FILE", "write the resulting state"),
+    SAVE_GRAPH("-G", "--save-graph", "FILE", "write the transition graph as XML"),
+    SAVE_DOT("-D", "--save-dotfile", "FILE", "write the transition graph in the DOT language"),
+    ALL_ACTIONS("-a", "--all-actions", "", "with -D: include actions that will not be executed"),
+    PLAN("", "--plan", "", "tabulate the effect of losing each node and each pair"),
+    BATCH("", "--batch", "", "run one simulation per line of standard input"),
+    LANGUAGE("", "--lang", "en|fr", "the language of --plan"),
+    VERBOSE("-V", "--verbose", "", "accepted for compatibility with crm_simulate; no effect"),
+    OUTPUT_AS("", "--output-as", "text", "only text is supported, not XML"),
+    HELP("-h", "--help", "", "print this help and exit");
 
     private final String letter;
     private final String word;
@@ -56,7 +52,7 @@ enum SimulateOption {
         this.about = about;
     }
 
-    /** Whether a value belongs to it. */
+    /** Returns whether the option takes a value. */
     boolean takesValue() {
         return !value.isEmpty();
     }
@@ -77,7 +73,7 @@ enum SimulateOption {
         return Arrays.stream(values()).map(SimulateOption::word).toList();
     }
 
-    /** Its line in the help. */
+    /** Returns the option's line in the help text. */
     String help() {
         String names = letter.isEmpty() ? "    " + word : letter + ", " + word;
         return "  %-32s %s".formatted(value.isEmpty() ? names : names + ' ' + value, about);

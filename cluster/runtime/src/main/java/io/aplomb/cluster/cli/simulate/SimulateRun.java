@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** {@code aplomb simulate} on the words after it. */
+/** Entry point of {@code aplomb simulate}. */
 public final class SimulateRun {
     private static final int OK = 0;
     private static final int FAILED = 1;
@@ -24,10 +24,7 @@ public final class SimulateRun {
     private final PrintStream err;
     private final Supplier<Instant> clock;
 
-    /**
-     * @param environment for the language of --plan
-     * @param clock for states without a date of their own
-     */
+    /** Creates the command. @param environment determines the language of {@code --plan} @param clock the time to use for states without an execution date */
     public SimulateRun(
             Map<String, String> environment,
             InputStream in,
@@ -41,7 +38,7 @@ public final class SimulateRun {
         this.clock = clock;
     }
 
-    /** Runs; 0 where all went well, 1 for bad words or a bad state, said on standard error. */
+    /** Runs the command. Returns 0 on success, or 1 after reporting invalid arguments or an invalid state on standard error. */
     public int run(List<String> words) {
         try {
             return run(SimulateArguments.parse(words));

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The help of {@code aplomb simulate}. */
+/** Help text of {@code aplomb simulate}. */
 public final class SimulateUsage {
-    /** In one line. */
+    /** One-line description. */
     public static final String ABOUT =
-            "The scheduler on paper: takes the command line of Pacemaker's crm_simulate.";
+            "Runs the scheduler offline; accepts the options of Pacemaker's crm_simulate.";
 
     private SimulateUsage() {}
 
-    /** For completion. */
+    /** Returns the long option names, for shell completion. */
     public static List<String> optionNames() {
         return SimulateOption.words();
     }
@@ -24,9 +24,8 @@ public final class SimulateUsage {
                         Collectors.joining(
                                 "\n",
                                 "Usage: aplomb simulate -x cib.xml [OPTION...]\n" + ABOUT + "\n\n",
-                                "\n\nWith --batch each line of standard input is\n"
-                                        + "  cib.xml TAB output-file TAB options\n"
-                                        + "and each is answered by a line, ok or error:, once its"
-                                        + " output is written."));
+                                "\n\nWith --batch each line of standard input is\n  cib.xml TAB"
+ + " output-file TAB options\nand produces one result line, ok or"
+ + " error:, once its output is written."));
     }
 }

@@ -27,23 +27,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs one simulation: reads the state, asks, writes the files asked for. For one thread. */
+/** Runs one simulation: reads the state, evaluates the scenario and writes the requested files. Not thread-safe. */
 final class Simulator {
     private static final Map<SimulateOption, Change.What> CHANGES = changes();
 
     private final InputStream in;
     private final Supplier<Instant> clock;
 
-    /**
-     * @param in where {@code -p} reads from
-     * @param clock for states without a date of their own
-     */
+    /** Creates a simulator. @param in the input for {@code -p} @param clock the time to use for states without an execution date */
     Simulator(InputStream in, Supplier<Instant> clock) {
         this.in = in;
         this.clock = clock;
     }
 
-    /** The simulation cannot be done; the message says why, in one line or several. */
+    /** Thrown when the simulation cannot be run. The message may span several lines. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -52,15 +49,10 @@ final class Simulator {
         }
     }
 
-    /** A state as it was read, and when it is. */
+    /** A parsed state with the time at which to evaluate it. */
     record State(Element cib, WhatIf.Time time, String warnings) {}
 
-    /**
-     * What is to be printed.
-     *
-     * @param text for standard output
-     * @param warnings for standard error
-     */
+    /** Output of a simulation. @param text the text for standard output @param warnings the text for standard error */
     record Printed(String text, String warnings) {}
 
     Printed run(SimulateArguments arguments) throws Refused {
@@ -85,15 +77,15 @@ final class Simulator {
     private static void refuseOtherForms(SimulateArguments arguments) throws Refused {
         String form = arguments.value(SimulateOption.OUTPUT_AS).orElse("text");
         if (!form.equals("text")) {
-            throw new Refused("--output-as=" + form + " is not written here; only text is");
+            throw new Refused("--output-as=" + form + " is not supported; only text is");
         }
     }
 
-    /** The state the arguments name. */
+    /** Reads the state that the arguments specify. */
     State read(SimulateArguments arguments) throws Refused {
         Optional<String> file = arguments.value(SimulateOption.XML_FILE);
         if (file.isEmpty() && !arguments.has(SimulateOption.XML_PIPE)) {
-            throw new Refused("name a state with -x FILE, or pass it with -p");
+            throw new Refused("specify a state with -x FILE, or pass it on standard input with -p");
         }
         String name = file.orElse("(standard input)");
         Diagnostics diagnostics = new Diagnostics();
@@ -117,7 +109,7 @@ final class Simulator {
     private static String why(Exception problem) {
         return switch (problem) {
             case java.nio.file.NoSuchFileException _ -> ": there is no such file";
-            case java.nio.file.AccessDeniedException _ -> ": it may not be accessed";
+            case java.nio.file.AccessDeniedException _ -> ": permission denied";
             case java.nio.charset.MalformedInputException _ -> ": it is not UTF-8";
             default -> ": " + problem.getMessage();
         };
@@ -141,7 +133,7 @@ final class Simulator {
                     Instant.ofEpochSecond(Long.parseLong(date)).atOffset(ZoneOffset.UTC);
             return new WhatIf.Time(time, WhatIf.Time.Origin.STATE, Optional.empty());
         } catch (NumberFormatException | java.time.DateTimeException notSeconds) {
-            throw new Refused("execution-date '" + date + "' is no number of seconds since 1970");
+            throw new Refused("execution-date '" + date + "' is not a number of seconds since 1970");
         }
     }
 
@@ -150,9 +142,9 @@ final class Simulator {
         try {
             asIso = Instant.ofEpochSecond(Long.parseLong(text)).toString();
         } catch (NumberFormatException | java.time.DateTimeException _) {
-            return "'" + text + "' is no time; write it as 2026-01-31 12:00:00Z";
+            return "'" + text + "' is not a valid time; write it as 2026-01-31 12:00:00Z";
         }
-        return "'" + text + "' is no time; did you mean '" + asIso + "'?";
+        return "'" + text + "' is not a valid time; did you mean '" + asIso + "'?";
     }
 
     private static WhatIf.Depth depth(SimulateArguments arguments) {
@@ -239,7 +231,7 @@ final class Simulator {
         }
     }
 
-    /** Writes a file as UTF-8, over what is there. */
+    /** Writes a file as UTF-8, replacing any existing content. */
     static void write(String file, String text) throws Refused {
         try {
             Files.writeString(Path.of(file), text);

@@ -1,4 +1,4 @@
-/** {@code aplomb simulate}: the scheduler at the command line. */
+/** The commands {@code aplomb simulate} and {@code aplomb explain}, which run the scheduler from the command line. */
 @NullMarked
 package io.aplomb.cluster.cli.simulate;
 

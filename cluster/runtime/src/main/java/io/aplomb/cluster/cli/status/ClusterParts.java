@@ -18,17 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** From the cluster's state to its part of the platform's picture. Pure. */
+/** Converts the cluster state to the cluster section of the platform snapshot. */
 public final class ClusterParts {
 
     private ClusterParts() {}
 
-    /**
-     * The cluster as one of its nodes sees it.
-     *
-     * @param state what is agreed on
-     * @param view how the node and its links stand
-     */
+    /** Returns the cluster status as one node sees it. @param state the replicated state @param view the status of that node and its links */
     public static ClusterPart of(ClusterState state, NodeView view, Instant now) {
         StatusReport report = Snapshot.of(state, view.hasQuorum(), now).report();
         return new ClusterPart(
@@ -40,7 +35,7 @@ public final class ClusterParts {
                 resources(report));
     }
 
-    /** A cluster whose node does not run here, and of which no other node tells anything. */
+    /** Returns the status of a cluster for which neither the local node nor any other has reported. */
     public static ClusterPart silent(List<Member> members, String trouble) {
         return new ClusterPart(
                 false,
@@ -64,7 +59,7 @@ public final class ClusterParts {
             return view.lackOfQuorum().get();
         }
         if (view.leader().isEmpty()) {
-            return "nobody leads the cluster at the moment";
+            return "the cluster currently has no leader";
         }
         return report.settings().all().getOrDefault("maintenance-mode", "").equals("true")
                 ? "maintenance-mode is on: the cluster starts and stops nothing"
@@ -121,12 +116,12 @@ public final class ClusterParts {
                 : NodeState.ONLINE;
     }
 
-    /** A node knows its own links; those of others it is told by them. */
+    /** Returns the links of a node if it is the local one. Other nodes report their own. */
     private static List<LinkPart> links(NodeView view, String of) {
         return of.equals(view.self()) ? links(view) : List.of();
     }
 
-    /** The links of the node that has this view. */
+    /** Returns the links of the node that the view belongs to. */
     public static List<LinkPart> links(NodeView view) {
         List<LinkPart> links = new ArrayList<>();
         for (MemberView member : view.members()) {
@@ -159,7 +154,7 @@ public final class ClusterParts {
         return parts;
     }
 
-    /** What can be moved as a whole is named: of a group in a clone, the clone. */
+    /** Collects the primitives below an element. Each names its outermost container, which is the unit that can be moved. */
     private static void collect(
             Element element, String in, Map<String, String> failures, List<ResourcePart> parts) {
         if (!element.is("resource")) {
@@ -183,8 +178,8 @@ public final class ClusterParts {
     private static String trouble(Element resource, String failure) {
         if (is(resource, "blocked")) {
             return failure.isEmpty()
-                    ? "it is left alone after a failure"
-                    : failure + "; it is left alone";
+                    ? "it is blocked after a failure"
+                    : failure + "; it is blocked";
         }
         if (!failure.isEmpty()) {
             return failure;

@@ -9,13 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Who belongs to the cluster, and who is there, for programs. Pure. */
+/** Formats the cluster membership and node availability as JSON and as commands. */
 final class MembershipText {
     private MembershipText() {}
 
-    /**
-     * {@code pcs cluster config}: the fields of pcs 0.11, where Aplomb has no such options empty.
-     */
+    /** Returns the JSON of {@code pcs cluster config}. It has the fields of pcs 0.11, left empty where Aplomb has no such options. */
     static String setupJson(ClusterState state) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("cluster_name", state.membership().cluster());
@@ -52,7 +50,7 @@ final class MembershipText {
         return addresses;
     }
 
-    /** The commands that set up a cluster like this one. */
+    /** Returns the commands that would set up an equivalent cluster. */
     static String setupCommands(ClusterState state) {
         StringBuilder text =
                 new StringBuilder("pcs cluster setup ").append(state.membership().cluster());
@@ -67,7 +65,7 @@ final class MembershipText {
         return text.append('\n').append(witnesses).toString();
     }
 
-    /** {@code pcs quorum status} and its like. */
+    /** Returns the JSON of {@code pcs quorum status} and related commands. */
     static String statusJson(ClusterState state, NodeView view) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("quorate", view.hasQuorum());

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** The command line of crm_mon(8). Pure. */
+/** Parsed command line of crm_mon(8). */
 final class MonitorArguments {
     private static final Map<String, String> LONG =
             Map.ofEntries(
@@ -48,7 +48,7 @@ final class MonitorArguments {
                     Map.entry("--help", "?"),
                     Map.entry("--help-all", "?"));
 
-    /** Options without a letter, and whether they have a value. */
+    /** Options without a short form, mapped to whether they take a value. */
     private static final Map<String, Boolean> NAMED =
             Map.of(
                     "--output-as", true,
@@ -60,7 +60,7 @@ final class MonitorArguments {
                     "--node", true,
                     "--resource", true);
 
-    /** Letters with a value of their own. */
+    /** Short options that require a value. */
     private static final String VALUED = "iIUhpEe";
 
     private static final Pattern TIME =
@@ -73,7 +73,7 @@ final class MonitorArguments {
     String stylesheet = "";
     boolean cgi;
 
-    /** The element is that of before Pacemaker 2.0. */
+    /** Whether to use the XML root element of Pacemaker before 2.0. */
     boolean plainRoot;
 
     String node = "";
@@ -155,7 +155,7 @@ final class MonitorArguments {
             case "--node" -> node = value;
             case "--resource" -> resource = value;
             default -> {
-                // --text-fancy: the text has all its marks already
+                // --text-fancy: the output always has this style
             }
         }
     }
@@ -218,12 +218,12 @@ final class MonitorArguments {
         }
     }
 
-    /** Other programs do what a crm_mon in the background did. */
+    /** Returns the error for crm_mon's daemon-mode options, which other commands replace. */
     private static CommandFailure elsewhere() {
         return usage(
-                "it does not run in the background: 'aplomb alert create path=PROGRAM' has a"
-                        + " program called for what happens, and --output-as=html --output-to=FILE from"
-                        + " a timer writes a page");
+                "daemon mode is not supported: use 'aplomb alert create path=PROGRAM'"
+ + " to run a program on events, or --output-as=html --output-to=FILE"
+ + " from a timer to write a page");
     }
 
     private void choose(boolean include, String name) throws CommandFailure {
@@ -322,13 +322,14 @@ final class MonitorArguments {
             case '?' -> help = true;
             case 'd', 'W' -> throw elsewhere();
             case 'j', 'N', 'V' -> {
-                // what is under way is always shown, and there is no other screen than this one
+                // No effect: pending operations are always shown, and there is only one display
+                // mode.
             }
             default -> throw usage("Unknown option -" + letter);
         }
     }
 
-    /** Programs get everything, people what they need. */
+    /** Returns the default sections: all for machine-readable formats, and the essential ones otherwise. */
     private Set<Section> usual() {
         return form.equals("xml") || form.equals("json") ? Section.all() : Section.DEFAULT;
     }

@@ -1,15 +1,10 @@
 package io.aplomb.cluster.cli.status;
 
-/** The text of crm_mon as a page: its titles are headings, its lists are lists. Pure. */
+/** Converts crm_mon's text output to an HTML page with headings and lists. */
 final class MonitorHtml {
     private MonitorHtml() {}
 
-    /**
-     * The page.
-     *
-     * @param text of {@link MonitorText}
-     * @param stylesheet its address; empty for none
-     */
+    /** Returns the page. @param text the output of {@link MonitorText} @param stylesheet the stylesheet's URI, or empty for none */
     static String of(String text, String title, String stylesheet) {
         StringBuilder page = new StringBuilder();
         page.append("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<title>").append(escape(title));

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The text of {@code crm_mon -1}, as version 2.1.5 of Pacemaker writes it. Pure. */
+/** Renders the text output of {@code crm_mon -1} as Pacemaker 2.1.5 does. */
 final class MonitorText {
     private static final int ATTRIBUTE_WIDTH = 32;
 
@@ -26,7 +26,7 @@ final class MonitorText {
         this.view = view;
     }
 
-    /** The text, ended by a newline. */
+    /** Returns the text, ending with a newline. */
     static String of(Snapshot snapshot, MonitorView view) {
         return new MonitorText(snapshot, view).all();
     }
@@ -246,7 +246,7 @@ final class MonitorText {
         return text.toString();
     }
 
-    /** What the number of hosts that answer a ping resource means. */
+    /** Returns the connectivity note for the attribute of a ping resource. */
     private String connectivity(String node, String name, String value) {
         OptionalInt expected = report.expected(node, name);
         if (expected.isEmpty()) {
@@ -260,7 +260,7 @@ final class MonitorText {
                         : "";
     }
 
-    /** With its number where more is asked for. */
+    /** Returns a node name, followed by its ID in detail mode. */
     private String name(String name, String id) {
         return view.detail() && !name.equals(id) ? name + " (" + id + ')' : name;
     }

@@ -11,37 +11,37 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 
-/** The program {@code crm_mon}. */
+/** The {@code crm_mon} command. */
 public final class MonitorTool implements Tool {
     private static final String HELP =
             """
             Usage:
               crm_mon [-1] [OPTION]...
 
-            How the cluster is. Without -1 and without another form it is shown live, as by
+            Shows the cluster status. Without -1 or another format, it updates live, like
             aplomb top.
 
-              -1, --one-shot              once, then end
-              -s, --simple-status         one line, for programs that watch
-              -r, --inactive              resources that do not run, too
-              -n, --group-by-node         resources below their nodes
-              -b, --brief                 resources counted by agent
-              -R, --show-detail           numbers of nodes, instances one by one
-              -f, --failcounts            how often resources failed
-              -o, --operations            what was done with resources
-              -t, --timing-details        the same with times
-              -A, --show-node-attributes  attributes of nodes
-              -c, --tickets               permissions of several sites
+              -1, --one-shot              show the status once and exit
+              -s, --simple-status         one line, for monitoring systems
+              -r, --inactive              include inactive resources
+              -n, --group-by-node         group resources by node
+              -b, --brief                 count resources by agent
+              -R, --show-detail           show node IDs and individual instances
+              -f, --failcounts            show resource fail counts
+              -o, --operations            show the operation history
+              -t, --timing-details        show the operation history with timings
+              -A, --show-node-attributes  show node attributes
+              -c, --tickets               show multi-site tickets
               -L[PREFIX], --neg-locations[=PREFIX]
-                                          constraints that keep resources away from nodes
+                                          show negative location constraints
               -m[0-3], --fence-history[=0-3]
-                                          fencing: none, what failed, what succeeded too
-              -D, --hide-headers          without the summary
-              -Q, --quiet                 without times
+                                          fencing history: none, failures, successes too
+              -D, --hide-headers          hide the summary
+              -Q, --quiet                 hide the times
               --node=NODE, --resource=RESOURCE
-                                          of this one only, or of what a tag names
+                                          show only this node, resource or tag
               -I, --include=SECTIONS, -U, --exclude=SECTIONS
-                                          'list' names them
+                                          'list' prints the section names
               --output-as=console|text|xml|html|json, --output-to=FILE
               --html-title=TITLE, --html-stylesheet=URI, --html-cgi
             """;
@@ -49,9 +49,7 @@ public final class MonitorTool implements Tool {
     private final InstantSource clock;
     private final Tool live;
 
-    /**
-     * @param live shows it as it changes
-     */
+    /** Creates the command. @param live the continuously updating view */
     public MonitorTool(InstantSource clock, Tool live) {
         this.clock = clock;
         this.live = live;
@@ -86,7 +84,7 @@ public final class MonitorTool implements Tool {
         }
     }
 
-    /** How the cluster, or the file, is now. */
+    /** Returns a snapshot of the running cluster or of the CIB file. */
     static Snapshot snapshot(ToolCall call, InstantSource clock)
             throws CommandFailure, InterruptedException {
         return call.cluster() instanceof LiveCluster running
@@ -118,11 +116,11 @@ public final class MonitorTool implements Tool {
                     throw MonitorArguments.usage(
                             "Invalid output format '"
                                     + arguments.form
-                                    + "': it is console, text, xml, html or json");
+                                    + "': expected console, text, xml, html or json");
         };
     }
 
-    /** One line, as programs that watch want it. */
+    /** Returns the one-line status for monitoring systems. */
     private static String simple(StatusReport report) {
         long online =
                 report.nodeLines().stream()

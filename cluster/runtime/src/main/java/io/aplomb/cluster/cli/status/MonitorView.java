@@ -2,16 +2,7 @@ package io.aplomb.cluster.cli.status;
 
 import java.util.Set;
 
-/**
- * What crm_mon is asked to show.
- *
- * @param byNode resources below their nodes
- * @param inactive resources that do not run, too
- * @param detail identifiers of nodes, instances of clones on lines of their own
- * @param timing of operations
- * @param brief resources are counted by agent
- * @param bans how the names of constraints begin that are told
- */
+/** Immutable selection of what crm_mon shows. @param byNode whether to group resources by node @param inactive whether to include inactive resources @param detail whether to show node IDs and each clone instance on its own line @param timing whether to show operation timings @param brief whether to count resources by agent @param bans the ID prefix of the negative location constraints to show */
 record MonitorView(
         Set<Section> sections,
         boolean byNode,
@@ -20,22 +11,22 @@ record MonitorView(
         boolean timing,
         boolean brief,
         String bans) {
-    /** Keeps a copy. */
+    /** Makes an immutable copy of the sections. */
     MonitorView {
         sections = Set.copyOf(sections);
     }
 
-    /** What {@code crm_mon -1} shows; with {@code -r} what does not run, too. */
+    /** Returns the view of {@code crm_mon -1}, optionally with inactive resources as with {@code -r}. */
     static MonitorView usual(boolean inactive) {
         return new MonitorView(Section.DEFAULT, false, inactive, false, false, false, "");
     }
 
-    /** What programs get. */
+    /** Returns the complete view used for machine-readable output. */
     static MonitorView everything() {
         return new MonitorView(Section.all(), false, true, false, true, false, "");
     }
 
-    /** One part, with all that is in it. */
+    /** Returns a view of a single section, including inactive resources. */
     static MonitorView only(Section section) {
         return new MonitorView(Set.of(section), false, true, false, false, false, "");
     }

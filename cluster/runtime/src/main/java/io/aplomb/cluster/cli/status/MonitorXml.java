@@ -10,24 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/**
- * The element of {@code crm_mon --output-as=xml}, as version 2.1.5 of Pacemaker writes it. Pure.
- */
+/** Renders the output of {@code crm_mon --output-as=xml} as Pacemaker 2.1.5 does. */
 final class MonitorXml {
     private static final String API_VERSION = "2.25";
 
     private MonitorXml() {}
 
-    /** The whole, as where nothing else is asked for. */
+    /** Returns the document with all sections. */
     static Element of(Snapshot snapshot, String request) {
         return of(snapshot, request, MonitorView.everything());
     }
 
-    /**
-     * The whole.
-     *
-     * @param request the command line
-     */
+    /** Returns the document for a view. @param request the command line */
     static Element of(Snapshot snapshot, String request, MonitorView view) {
         List<Element> parts = parts(snapshot, view);
         parts.add(of("status").with("code", "0").with("message", "OK"));
@@ -37,7 +31,7 @@ final class MonitorXml {
                 .withChildren(parts);
     }
 
-    /** The element of {@code crm_mon --as-xml}. */
+    /** Returns the legacy document of {@code crm_mon --as-xml}. */
     static Element old(Snapshot snapshot, MonitorView view) {
         return of("crm_mon").with("version", "2.1.5").withChildren(parts(snapshot, view));
     }

@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 
-/** An entry of a history, as it is told. */
+/** Formats one entry of an operation history. */
 record Operation(Element entry) {
     private static final DateTimeFormatter UTC =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
@@ -29,12 +29,12 @@ record Operation(Element entry) {
         return longNumber("interval");
     }
 
-    /** What is under way has none yet: Pacemaker tells it as 0. */
+    /** Returns the exit code. A pending operation has none, which Pacemaker shows as 0. */
     private int exitCode() {
         return Math.max(0, number("rc-code"));
     }
 
-    /** A monitor that only looks whether something runs has a name of its own. */
+    /** Returns the task name, which is {@code probe} for a non-recurring monitor. */
     String task() {
         String task = entry.attribute("operation", "");
         return task.equals("monitor") && intervalMs() == 0 ? "probe" : task;
@@ -44,7 +44,7 @@ record Operation(Element entry) {
         return longNumber("last-rc-change") > 0;
     }
 
-    /** {@code (6) monitor: interval="30000ms"}. */
+    /** Returns a history line such as {@code (6) monitor: interval="30000ms"}. */
     String line(boolean timing) {
         StringBuilder line = new StringBuilder();
         line.append('(').append(number("call-id")).append(") ").append(task());
@@ -79,7 +79,7 @@ record Operation(Element entry) {
         return line.toString();
     }
 
-    /** A failure, for people. */
+    /** Returns a short description of a failure. */
     String failure(String resource, String node) {
         StringBuilder text = new StringBuilder(resource).append(' ');
         if (intervalMs() > 0) {
@@ -103,7 +103,7 @@ record Operation(Element entry) {
         return text.toString();
     }
 
-    /** A failure with everything that is known. */
+    /** Returns a detailed description of a failure. */
     String failureInFull(String node) {
         StringBuilder text =
                 new StringBuilder(

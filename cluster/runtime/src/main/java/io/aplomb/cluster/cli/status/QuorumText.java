@@ -8,7 +8,7 @@ import io.aplomb.cluster.node.NodeView;
 import java.time.InstantSource;
 import java.time.ZoneId;
 
-/** {@code pcs quorum status}, as corosync-quorumtool writes it. */
+/** Renders {@code pcs quorum status} in the format of corosync-quorumtool. */
 final class QuorumText {
     private QuorumText() {}
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** A part of what crm_mon tells, by its name for {@code --include}. */
+/** A section of crm_mon's output, as named by {@code --include}. */
 enum Section {
     STACK,
     DC,
@@ -25,13 +25,13 @@ enum Section {
     TICKETS,
     BANS;
 
-    /** What is at the head. */
+    /** The sections of the summary at the top. */
     static final Set<Section> SUMMARY = EnumSet.range(STACK, MAINT_MODE);
 
     static final Set<Section> FENCING =
             EnumSet.of(FENCING_FAILED, FENCING_SUCCEEDED, FENCING_PENDING);
 
-    /** What is told where nothing else is asked for. */
+    /** The sections shown by default. */
     static final Set<Section> DEFAULT =
             EnumSet.of(
                     STACK,
@@ -49,7 +49,7 @@ enum Section {
         return EnumSet.allOf(Section.class);
     }
 
-    /** The sections that a name stands for. */
+    /** Returns the sections that a name selects, or empty if the name is unknown. */
     static Optional<Set<Section>> named(String name) {
         String plain = name.toLowerCase(Locale.ROOT);
         return switch (plain) {

@@ -11,18 +11,13 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 
-/**
- * What is told about.
- *
- * @param cib with the attributes of the root that say who changed it last
- * @param fencings the newest last
- */
+/** Immutable input of the status output. @param cib the CIB, whose root attributes identify the last change @param fencings the fencing history, oldest first */
 record Snapshot(Element cib, ZonedDateTime now, StatusReport report, List<FencingRecord> fencings) {
     Snapshot {
         fencings = List.copyOf(fencings);
     }
 
-    /** Of a file. */
+    /** Returns the snapshot of a CIB file. */
     static Snapshot of(Element cib, Instant now) {
         return of(cib, now, List.of());
     }
@@ -32,7 +27,7 @@ record Snapshot(Element cib, ZonedDateTime now, StatusReport report, List<Fencin
         return new Snapshot(cib, here, StatusReport.of(cib, here.toOffsetDateTime()), fencings);
     }
 
-    /** Of the running cluster. */
+    /** Returns the snapshot of the running cluster. */
     static Snapshot of(ClusterState state, boolean quorum, Instant now) {
         Element cib = UnderWay.shown(state).with("have-quorum", quorum ? "1" : "0");
         if (!state.history().isEmpty()) {
@@ -53,12 +48,12 @@ record Snapshot(Element cib, ZonedDateTime now, StatusReport report, List<Fencin
         return of(cib, now, state.fencings());
     }
 
-    /** The same of a node or a resource, or of what a tag names; empty words stand for all. */
+    /** Returns this snapshot restricted to a node, resource or tag. An empty argument selects all. */
     Snapshot only(String node, String resource) {
         return new Snapshot(cib, now, report.only(node, resource), fencings);
     }
 
-    /** A property of the cluster. */
+    /** Returns a cluster property, or the default if it is not set. */
     String property(String name, String otherwise) {
         return report.settings().all().getOrDefault(name, otherwise);
     }
@@ -68,7 +63,7 @@ record Snapshot(Element cib, ZonedDateTime now, StatusReport report, List<Fencin
                 || "true".equals(cib.attribute("have-quorum"));
     }
 
-    /** Attempts that failed and that no success followed. */
+    /** Returns the failed fencing attempts that no successful one has followed. */
     List<FencingRecord> failedFencings() {
         return fencings.stream()
                 .filter(each -> !each.succeeded())

@@ -1,9 +1,4 @@
 package io.aplomb.cluster.cli.status;
 
-/**
- * What starts with this machine.
- *
- * @param daemon the daemon itself
- * @param node its node besides
- */
+/** Which components start when this machine boots. @param daemon whether the daemon starts @param node whether its node starts too */
 public record Starts(boolean daemon, boolean node) {}

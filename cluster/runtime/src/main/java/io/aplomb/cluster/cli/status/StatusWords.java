@@ -23,21 +23,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The words of pcs that tell how the cluster is. */
+/** Executes the pcs commands that show the cluster status. */
 public final class StatusWords {
     private final InstantSource clock;
     private final Supplier<Starts> starts;
 
-    /**
-     * @param clock for what is told to be now
-     * @param starts what starts with this machine
-     */
+    /** Creates an instance. @param clock the source of the current time @param starts supplies the boot settings of this machine */
     public StatusWords(InstantSource clock, Supplier<Starts> starts) {
         this.clock = clock;
         this.starts = starts;
     }
 
-    /** Words that no order stands for, by the first words that lead to them. */
+    /** Returns the commands that bypass the pcs parser, keyed by their leading arguments. */
     public Map<String, Tool> words() {
         Map<String, Tool> words = new LinkedHashMap<>();
         words.put("resource", this::resourceStatus);
@@ -46,7 +43,7 @@ public final class StatusWords {
         return words;
     }
 
-    /** Prints how something stands. */
+    /** Prints the requested status. */
     public void print(ClusterOrder.Show show, ToolCall call)
             throws CommandFailure, InterruptedException {
         Snapshot snapshot = MonitorTool.snapshot(call, clock);
@@ -95,7 +92,7 @@ public final class StatusWords {
         };
     }
 
-    /** One part of the whole; what is named has to be there. */
+    /** Returns one section of the status XML. Fails if the named resource does not exist. */
     private static Element part(
             Snapshot snapshot, ClusterOrder.Show show, String word, Section section)
             throws CommandFailure {
@@ -143,9 +140,7 @@ public final class StatusWords {
         return text.toString();
     }
 
-    /**
-     * The daemon answers, and its node runs: they are active. Both stand for the daemons of pcs.
-     */
+    /** Returns the daemon section. The daemon and its node are evidently active, and stand in for the daemons that pcs lists. */
     private static String daemons(Starts starts) {
         String node = starts.node() ? "enabled" : "disabled";
         return "\nDaemon Status:\n  corosync: active/%s\n  pacemaker: active/%s\n  pcsd: active/%s\n"
@@ -354,7 +349,7 @@ public final class StatusWords {
         return List.of(line.split("[\\s\\[\\]]+", -1)).contains(node);
     }
 
-    /** The lines of these resources, with all that is inside them. */
+    /** Returns the lines of the named resources and of their members. */
     private static List<String> below(List<String> lines, List<String> names) {
         List<String> chosen = new ArrayList<>();
         int inside = -1;

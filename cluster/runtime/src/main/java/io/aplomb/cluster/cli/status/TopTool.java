@@ -19,15 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/**
- * {@code aplomb top}: the cluster as it changes. Where output is no terminal it is told once, in
- * plain text.
- */
+/** The command {@code aplomb top}, a live view of the cluster. If the output is not a terminal, it prints the status once as plain text. */
 public final class TopTool implements Tool {
-    /** A key is looked for this often, and an event shown no later. */
+    /** Polling interval for key presses, which also bounds the delay before an event is shown. */
     private static final long TICK_MS = 200;
 
-    /** Without an event it is drawn anew this often: leases and round trips change silently. */
+    /** Number of ticks between redraws without an event, because leases and round-trip times change without one. */
     private static final int TICKS = 5;
 
     private static final String CLEAR = "\u001b[H\u001b[2J";
@@ -42,9 +39,7 @@ public final class TopTool implements Tool {
 
     private final InstantSource clock;
 
-    /**
-     * @param clock for what is told to be now
-     */
+    /** Creates the command. @param clock the source of the current time */
     public TopTool(InstantSource clock) {
         this.clock = clock;
     }
@@ -102,7 +97,7 @@ public final class TopTool implements Tool {
                 .map(line -> line.replace("\t", " "))
                 .forEach(line -> lines.add(paint(line, colour(line), colours)));
         lines.add("");
-        lines.add(view.busy().isEmpty() ? "Nothing to do." : "Under way:");
+        lines.add(view.busy().isEmpty() ? "Nothing to do." : "In progress:");
         view.busy().forEach(each -> lines.add("  * " + each));
         int space = Math.max(3, rows - lines.size() - 2);
         List<NodeEvent> events = view.events();
@@ -142,7 +137,7 @@ public final class TopTool implements Tool {
                             .filter(node -> node.name().equals(member.name()))
                             .map(StatusReport.NodeLine::state)
                             .findFirst()
-                            .orElse(member.reachable() ? "witness" : "witness, silent");
+                            .orElse(member.reachable() ? "witness" : "witness, unreachable");
             String line =
                     "  %-16s %-22s %9s  %s"
                             .formatted(
@@ -182,7 +177,7 @@ public final class TopTool implements Tool {
         return colours && !colour.isEmpty() ? colour + text + PLAIN : text;
     }
 
-    /** What is wider than the terminal would break the picture; colours take no room. */
+    /** Truncates a line to the terminal width, because wrapping would break the layout. Colour codes do not count. */
     private static String cut(String line, int width) {
         boolean painted = line.endsWith(PLAIN);
         int room = width == Integer.MAX_VALUE ? width : width + (painted ? 9 : 0);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What is dangerous, or easily forgotten, with the command that puts it right. */
+/** Status warnings about dangerous or easily forgotten settings, each with the command that fixes it. */
 final class Warnings {
     private Warnings() {}
 
@@ -48,7 +48,7 @@ final class Warnings {
                                 + " id>' to view or remove the constraints, respectively");
     }
 
-    /** Two machines cannot know which of them is cut off. */
+    /** Warns about two-node clusters, in which neither node can determine which one is partitioned. */
     private static List<String> votes(Snapshot snapshot, Membership membership) {
         if (membership.voters() != 2) {
             return List.of();
@@ -63,15 +63,15 @@ final class Warnings {
                         .reduce((a, b) -> a + " and " + b)
                         .orElse("");
         String remedy =
-                "\nAny third small machine makes it safe: aplomb quorum witness add NAME"
-                        + " addr=ADDRESS";
+                "\nAdding any small third machine as a witness makes this safe:"
+ + " aplomb quorum witness add NAME addr=ADDRESS";
         if (ignored && !fencing) {
             return List.of(
                     "Two nodes, no-quorum-policy=ignore and no fencing: when "
                             + names
-                            + " lose sight of each other, neither can know which of them is cut"
-                            + " off. Writes still need both; resources stay where their lease lets"
-                            + " them"
+                            + " lose contact, neither can determine which of them is cut off."
+ + " Configuration changes still need both; resources run only where a"
+ + " lease allows"
                             + remedy);
         }
         return List.of(
@@ -82,7 +82,7 @@ final class Warnings {
                         + remedy);
     }
 
-    /** A device that another node can use; a watchdog is none. */
+    /** Returns whether there is a fence device that another node can use. A watchdog does not count. */
     private static boolean hasDevice(Element in) {
         return (in.is("primitive") && "stonith".equals(in.attribute("class")))
                 || in.children().stream().anyMatch(Warnings::hasDevice);

@@ -5,11 +5,11 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 
-/** How Pacemaker says times, lengths of time and exit codes. Pure. */
+/** Formats times, durations and operation statuses as Pacemaker does. */
 final class Words {
     private Words() {}
 
-    /** {@code Sat Nov 1 08:48:20 2026}, as ctime(3). */
+    /** Formats a time as ctime(3) does, such as {@code Sat Nov 1 08:48:20 2026}. */
     static String time(ZonedDateTime at) {
         return String.format(Locale.ROOT, "%ta %<tb %<2te %<tT %<tY", at);
     }
@@ -18,7 +18,7 @@ final class Words {
         return time(Instant.ofEpochSecond(seconds).atZone(ZoneId.systemDefault()));
     }
 
-    /** {@code 1d2h3m4.005s}; what is nothing is left out. */
+    /** Formats a duration such as {@code 1d2h3m4.005s}, omitting zero units. */
     static String length(long ms) {
         if (ms < 1000) {
             return ms == 0 ? "0s" : ms + "ms";
@@ -41,7 +41,7 @@ final class Words {
         return text.toString();
     }
 
-    /** How an operation ended, by Pacemaker's number. */
+    /** Returns the name of a Pacemaker operation status code. */
     static String status(int status) {
         return switch (status) {
             case -1 -> "pending";
@@ -59,7 +59,7 @@ final class Words {
         };
     }
 
-    /** A constant in small letters. */
+    /** Returns the name of an enum constant in lower case. */
     static String lower(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }

@@ -1,4 +1,4 @@
-/** How the cluster is, as Pacemaker's crm_mon and pcs tell it, and as a live view. */
+/** Cluster status in the formats of Pacemaker's crm_mon and pcs, and as a live view. */
 @NullMarked
 package io.aplomb.cluster.cli.status;
 

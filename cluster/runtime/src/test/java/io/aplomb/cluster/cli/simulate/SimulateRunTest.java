@@ -59,7 +59,7 @@ class SimulateRunTest {
         return err.toString(StandardCharsets.UTF_8);
     }
 
-    /** The file was written by crm_simulate 2.1.5 with the same words. */
+    /** The expected file was written by crm_simulate 2.1.5 with the same arguments. */
     @Test
     void nodeFail_isToldAsCrmSimulateTellsIt() throws IOException {
         assertThat(run("", "-x", state, "-Ssf", "n1", "--text-fancy")).isZero();
@@ -86,7 +86,7 @@ class SimulateRunTest {
         assertThat(run("", "-x", state, "-t", "2026-01-31 12:00:00Z")).isZero();
         assertThat(printed()).startsWith("Setting effective cluster time: 2026-01-31 12:00:00Z\n");
         assertThat(run("", "-x", state, "-t", "soon")).isEqualTo(1);
-        assertThat(complained()).contains("'soon' is no time; write it as");
+        assertThat(complained()).contains("'soon' is not a valid time; write it as");
     }
 
     @Test
@@ -127,7 +127,7 @@ class SimulateRunTest {
         assertThat(complained())
                 .contains("unknown option '--node-don'; did you mean '--node-down'?");
         assertThat(run("", "-S")).isEqualTo(1);
-        assertThat(complained()).contains("name a state with -x FILE");
+        assertThat(complained()).contains("specify a state with -x FILE");
         assertThat(run("", "-x", state, "-S", "-d", "m1")).isEqualTo(1);
         assertThat(complained()).contains("no node is named 'm1'; did you mean 'n1'?");
         assertThat(printed()).isEmpty();
@@ -160,7 +160,7 @@ class SimulateRunTest {
                 .containsExactly(
                         "ok",
                         "error: cannot read no such file.xml: there is no such file",
-                        "error: a line is: xml TAB output-file TAB arguments",
+                        "error: expected a line of the form: xml TAB output-file TAB arguments",
                         "error: unknown option '--bogus'",
                         "error: cannot write "
                                 + folder.resolve("no/such/folder")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The expected texts are those of crm_mon of Pacemaker 2.1.5 on the same state. */
+/** Compares the output with that of crm_mon from Pacemaker 2.1.5 on the same state. */
 class MonitorToolTest {
     private static final String TIME = "[A-Z][a-z]{2} [A-Z][a-z]{2} [ 0-9][0-9] [0-9:]{8} [0-9]{4}";
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Module 16's notify.sh: the state is its third word. `systemctl start haproxy` is left out, for the lab has no systemd.
+# Module 16's notify.sh: the state is its third argument. `systemctl start haproxy` is omitted because the lab has no systemd.
 STATE=$3
 log() {
   echo "[$(date '+%Y-%m-%d %H:%M:%S')] $*" >>/var/log/keepalived-notify.log

@@ -1,4 +1,4 @@
-# The exercise of Module 16: two load balancers share a virtual address, three application servers are behind them.
+# The exercise of Module 16: two load balancers share a virtual address in front of three application servers.
 about: "Module 16: two load balancers, one virtual address, three application servers"
 networks:
   lan: 192.168.1.0/24
@@ -16,11 +16,11 @@ machines:
     addresses: {lan: 192.168.1.12}
     services: *application
   app3:
-    about: application server, used when no other one is left
+    about: application server, backup only
     addresses: {lan: 192.168.1.13}
     services: *application
   lb1:
-    about: load balancer, the better one
+    about: load balancer, higher priority
     addresses: {lan: 192.168.1.101}
     aplomb-as: &programs [haproxy, keepalived]
     files:
@@ -50,5 +50,5 @@ machines:
     publish: {8081: "192.168.1.100:80", 8443: "192.168.1.100:443", 8404: "192.168.1.100:8404"}
 
 left-out:
-  chroot, user, group and daemon in haproxy.cfg: this computer need not have a user haproxy, and the lab keeps the process
-  the databases of the picture: replication comes with an issue of its own
+  chroot, user, group and daemon in haproxy.cfg: the host may have no haproxy user, and the lab supervises the process
+  the databases in the diagram: replication is not implemented yet

@@ -1,4 +1,4 @@
-# Forms the cluster at the first boot, from the machine that boots last; later boots find it.
+# Forms the cluster at the first boot, from the machine that boots last; later boots skip this.
 set -eu
 formed=/var/lib/progres-formed
 [ ! -e "$formed" ] || exit 0
@@ -10,7 +10,7 @@ if [ ! -d "$example/target/progres" ]; then
   exit 1
 fi
 
-# The daemons have been started a moment ago.
+# The daemons have only just started, so retry.
 again() {
   tries=0
   until "$@"; do

@@ -1,10 +1,10 @@
-<!-- What `pcs` would make of the commands in docs/progres.md, applied at once. -->
+<!-- The result of the `pcs` commands in docs/progres.md, applied in one step. -->
 <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
   <configuration>
     <crm_config>
       <cluster_property_set id="cib-bootstrap-options">
         <nvpair id="cib-bootstrap-options-cluster-name" name="cluster-name" value="progres"/>
-        <!-- So many Java machines on one computer let each other wait: nobody is lost for half a second. -->
+        <!-- Many JVMs on one host delay each other, so half a second of silence must not count as a node failure. -->
         <nvpair id="cib-bootstrap-options-beat-silence" name="beat-silence" value="800ms"/>
         <nvpair id="cib-bootstrap-options-lease-time" name="lease-time" value="1s"/>
         <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>

@@ -1,4 +1,4 @@
-# One Tomcat with the application, where no cluster can keep it: tomcat.sh NAME PORT.
+# Runs one Tomcat with the application, for labs without a cluster: tomcat.sh NAME PORT.
 set -eu
 name=$1 port=$2
 
@@ -16,7 +16,7 @@ CATALINA_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m'
 PROGRES_DATABASE='jdbc:postgresql://192.168.112.175/postgres?user=progres&password=progres'
 export JAVA_HOME CATALINA_HOME CATALINA_BASE CATALINA_OPTS PROGRES_DATABASE
 
-for folder in conf logs temp webapps work; do mkdir -p "$CATALINA_BASE/$folder"; done
+for directory in conf logs temp webapps work; do mkdir -p "$CATALINA_BASE/$directory"; done
 cp "$CATALINA_HOME/conf/web.xml" "$CATALINA_HOME/conf/catalina.properties" "$CATALINA_BASE/conf"
 cat >"$CATALINA_BASE/conf/server.xml" <<END
 <Server port="-1">

@@ -1,4 +1,4 @@
-# The platform of the thesis "PROGRES", as far as this program has its parts: names and addresses are those of the thesis.
+# The platform of the thesis "PROGRES", limited to the parts that Aplomb provides. Names and addresses follow the thesis.
 about: "PROGRES: two balancers, two machines with two Tomcats each, a database, a witness"
 domain: progres.lab
 networks:
@@ -9,7 +9,7 @@ hosts:
 
 machines:
   haproxy1:
-    about: balancer, the better one
+    about: balancer, higher priority
     addresses: {lan: 192.168.112.176}
     aplomb-as: &balancer-programs [haproxy, keepalived]
     files:
@@ -18,8 +18,8 @@ machines:
     services: &balancer-services
       proxy: {run: exec haproxy -db -f /etc/haproxy/haproxy.cfg, ready: 80}
       vrrp: {only: networks, run: exec keepalived --dont-fork -f /etc/keepalived/keepalived.conf, ready: "192.168.112.180:80"}
-      # In no cluster: it lets the console in.
-      desk: {only: networks, run: exec aplomb daemon}
+      # Not a cluster member; the daemon only gives the console access.
+      daemon: {only: networks, run: exec aplomb daemon}
   haproxy2:
     about: balancer
     addresses: {lan: 192.168.112.178}
@@ -40,12 +40,12 @@ machines:
       /etc/mon/mon.cf: mon.cf
     services:
       cluster: {only: networks, run: exec aplomb daemon}
-      # The first start of the platform is no outage. A lab that never serves is ended as a whole.
+      # Start monitoring once the platform serves, so that its first start does not count as an outage.
       mon:
         only: networks
         run: until [ -e "$SHARED_DISK/serving" ]; do sleep 0.2; done; exec aplomb mon /etc/mon/mon.cf
   tomcat2:
-    about: two Tomcats, and the database when tomcat1 is away
+    about: two Tomcats, and the database when tomcat1 is down
     addresses: {lan: 192.168.112.174}
     aplomb-as: &cluster-programs [pcs, crm_mon]
     files:
@@ -55,7 +55,7 @@ machines:
       cluster: {only: networks, run: exec aplomb daemon}
       app1: &app1 {only: loopback, run: exec sh /etc/progres/tomcat.sh app1 8081, ready: 8081}
       app2: &app2 {only: loopback, run: exec sh /etc/progres/tomcat.sh app2 8082, ready: 8082}
-  # Last of all: it makes a cluster of those that are there.
+  # Boots last, because it forms the cluster from the running machines.
   tomcat1:
     about: two Tomcats and the database
     addresses: {lan: 192.168.112.177}
@@ -72,7 +72,7 @@ machines:
         only: networks
         run: test -e "$SHARED_DISK/serving" || { aplomb crm_resource --wait && touch "$SHARED_DISK/serving"; }
         once: true
-      # What the cluster would keep, each by itself.
+      # In loopback mode, the cluster's resources run as plain services.
       database:
         only: loopback
         run: >-
@@ -83,7 +83,7 @@ machines:
       app2: *app2
 
 left-out:
-  varnish: the cache on the balancers comes with an issue of its own
-  percona2: a second database that follows the first comes with an issue of its own; until then both machines reach one disk
-  glusterfs1, glusterfs2: file servers come with an issue of their own; documents are in the database
-  cerist: the recovery site comes with an issue of its own
+  varnish: the cache on the balancers is not implemented yet
+  percona2: a replica database is not implemented yet; both machines share one disk instead
+  glusterfs1, glusterfs2: file servers are not implemented yet; documents are in the database
+  cerist: the recovery site is not implemented yet

@@ -21,7 +21,7 @@ machines:
     addresses: {lan: 10.5.1.13}
     services: *web-services
   rp1:
-    about: reverse proxy, the better one
+    about: reverse proxy, higher priority
     addresses: {lan: 10.5.1.111}
     aplomb-as: &programs [keepalived]
     files:
@@ -44,4 +44,4 @@ machines:
     publish: {8080: "10.5.1.110:80"}
 
 left-out:
-  db1, db2: replicated databases come with an issue of their own
+  db1, db2: replicated databases are not implemented yet

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the addresses of {@code virtual_ipaddress}: {@code ADDRESS[/BITS] [OPTION ...]}. */
+/** Parser for the entries of {@code virtual_ipaddress}: {@code ADDRESS[/BITS] [OPTION ...]}. */
 final class AddressReader {
 
-    /** The kernel keeps labels of 15 characters. */
+    /** The kernel's limit on label length. */
     private static final int MAX_LABEL_CHARS = 15;
 
     private final BlockReader blocks;
     private final Registry<Draft> options = new Registry<>(Scope.ADDRESS);
 
-    /** An address being read. */
+    /** Mutable address under construction. */
     private static final class Draft {
         private final IpAddress address;
         private final int prefixBits;
@@ -37,7 +37,8 @@ final class AddressReader {
         Draft(IpAddress address, int prefixBits) {
             this.address = address;
             this.prefixBits = prefixBits;
-            // An IPv6 address for one host only shall not be chosen as source (manual).
+            // An IPv6 address with a full-width prefix must not be selected as a source address
+            // (keepalived manual).
             this.preferredSeconds =
                     address.v6() && prefixBits == address.widthBits() ? 0 : VirtualAddress.FOREVER;
         }
@@ -72,7 +73,7 @@ final class AddressReader {
         return options;
     }
 
-    /** Reads a list of addresses. */
+    /** Parses a block of addresses. */
     void read(Line line, List<VirtualAddress> into) throws Refusal {
         blocks.items(line.block(), this::item, into);
     }
@@ -83,7 +84,8 @@ final class AddressReader {
         while (line.hasNext()) {
             Word option = line.take("an option");
             if (!blocks.known(Scope.ADDRESS, option)) {
-                // What it takes is unknown too; what follows would be misread.
+                // The option's arguments are unknown too, so the rest of the line cannot be
+                // parsed.
                 throw new Refusal();
             }
             options.named(option.text()).read(line, draft);
@@ -96,7 +98,7 @@ final class AddressReader {
                                                 && Objects.equals(
                                                         other.interfaceName(), draft.device));
         if (twice) {
-            throw line.error(word, "'%s' is there twice".formatted(draft.address));
+            throw line.error(word, "'%s' is listed twice".formatted(draft.address));
         }
         into.add(
                 new VirtualAddress(
@@ -121,7 +123,7 @@ final class AddressReader {
             throw line.error(
                     word,
                     "'%s' is not an IP address".formatted(text),
-                    "write one address a line: ADDRESS[/BITS] [dev INTERFACE] [label NAME]");
+                    "write one address per line: ADDRESS[/BITS] [dev INTERFACE] [label NAME]");
         }
         if (slash < 0) {
             return new Draft(address, address.widthBits());
@@ -146,7 +148,7 @@ final class AddressReader {
         return bits <= most ? bits : -1;
     }
 
-    /** An address, or {@code +} and {@code -} for all host bits set or cleared. */
+    /** Parses a broadcast address: a literal, {@code +} to set all host bits or {@code -} to clear them. */
     private static void broadcast(Line line, Draft draft) throws Refusal {
         Word word = line.take("an address, + or -");
         boolean ones = word.is("+");
@@ -183,7 +185,7 @@ final class AddressReader {
         draft.label = word.text();
     }
 
-    /** With one more flag, counted in the order of the record. */
+    /** Returns the flags with one more set, identified by its component index in the record. */
     private static Flags with(Flags flags, int index) {
         Check.index(index, 5);
         return new Flags(

@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the model of the drafts: defaults and inheritance resolved, names looked up, all checked.
- */
+/** Builds the model from the drafts: resolves defaults, inheritance and references, and validates the result. */
 final class Assembler {
 
     private final Drafts drafts;
@@ -67,7 +65,7 @@ final class Assembler {
         return config;
     }
 
-    /** Which group an instance is in; complains of names that are wrong. */
+    /** Maps each instance to its sync group and reports invalid members. */
     private Map<String, GroupDraft> groupMembers() {
         Map<String, GroupDraft> groupOf = new HashMap<>();
         for (GroupDraft group : drafts.groups.values()) {
@@ -89,7 +87,7 @@ final class Assembler {
                 if (other != null) {
                     error(
                             member,
-                            "'%s' is in the group '%s' already".formatted(member, other.name));
+                            "'%s' is already in the group '%s'".formatted(member, other.name));
                 }
             }
         }
@@ -129,7 +127,7 @@ final class Assembler {
         return groups;
     }
 
-    /** keepalived complains of it at each start. */
+    /** Reports scripts that run without script security, as keepalived does at each start. */
     private void warnOfScriptsWithoutSecurity(VrrpConfig config) {
         if (drafts.global.scriptSecurity) {
             return;

@@ -11,7 +11,7 @@ import io.aplomb.vip.keepalived.syntax.Statement;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads blocks statement by statement: the table says what a keyword is, the registry reads it. */
+/** Dispatcher for the statements of a block. Checks each keyword against the keyword table and calls its handler from a registry. */
 final class BlockReader {
 
     private final KeywordTable table = KeywordTable.standard();
@@ -25,7 +25,7 @@ final class BlockReader {
         return diagnostics;
     }
 
-    /** Reads the block of a line, which must have one. */
+    /** Parses the block that the line must have. */
     <D> void read(Line line, Registry<D> registry, D draft) throws Refusal {
         read(line.block(), registry, draft);
     }
@@ -39,7 +39,7 @@ final class BlockReader {
         }
     }
 
-    /** Reads a block that has keywords of its own and those of another scope. */
+    /** Parses a block that accepts its own keywords and those of a shared scope. */
     <D> void read(Block block, Registry<D> own, Registry<D> shared, D draft) {
         for (Statement statement : block.statements()) {
             Line line = new Line(statement, diagnostics);
@@ -61,14 +61,14 @@ final class BlockReader {
         }
     }
 
-    /** Reads a block that is a list: each statement is an item. */
+    /** Parses a block in which each statement is a list item. */
     <D> void items(Block block, Handler<D> handler, D draft) {
         for (Statement statement : block.statements()) {
             read(Line.ofList(statement, diagnostics), handler, draft);
         }
     }
 
-    /** Whether a keyword has an effect; says why when it has none. */
+    /** Returns whether a keyword takes effect, and reports a diagnostic if it does not. */
     boolean known(Scope scope, Word word) {
         Optional<Keyword> row = table.find(scope, word.text());
         if (row.isEmpty()) {
@@ -101,7 +101,7 @@ final class BlockReader {
     }
 
     private void unknown(Scope scope, Word word) {
-        String message = "unknown among the %s: '%s'".formatted(scope.title(), word.text());
+        String message = "'%s' is not one of the %s".formatted(word.text(), scope.title());
         Optional<String> near = table.nearest(scope, word.text());
         List<Scope> elsewhere = table.scopesOf(word.text());
         if (near.isEmpty() && elsewhere.isEmpty()) {

@@ -6,7 +6,7 @@ import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.Checker;
 import java.util.Map;
 
-/** The blocks {@code TCP_CHECK}, {@code HTTP_GET} and their kin. */
+/** Parser for the health check blocks, such as {@code TCP_CHECK} and {@code HTTP_GET}. */
 final class CheckerDirectives {
 
     private static final double MAX_SECONDS = 86_400;
@@ -14,7 +14,7 @@ final class CheckerDirectives {
     private final BlockReader blocks;
     private final PageReader pages;
 
-    /** One registry a kind; a keyword of all checks is looked up in it under its own scope. */
+    /** One registry per scope. Keywords that all checks share have a scope of their own. */
     private final Registry<CheckerDraft> common = new Registry<>(Scope.CHECKER);
 
     private final Registry<CheckerDraft> http = new Registry<>(Scope.HTTP_GET);
@@ -57,7 +57,7 @@ final class CheckerDirectives {
             case MISC_CHECK -> blocks.read(line, misc, draft);
         }
         if (draft.serverName && kind == CheckerDraft.Kind.HTTP_GET) {
-            throw line.error(line.keyword(), "enable_sni belongs to SSL_GET");
+            throw line.error(line.keyword(), "enable_sni is only valid in SSL_GET");
         }
         return draft;
     }

@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A check as written. */
+/** Parsed health check, before defaults are applied. */
 final class CheckerDraft {
 
-    /** The kinds of checks, by keyword. */
+    /** Check types, named after their keywords. */
     enum Kind {
         TCP_CHECK,
         HTTP_GET,
@@ -52,7 +52,7 @@ final class CheckerDraft {
         this.position = position;
     }
 
-    /** A {@code url} block as written. */
+    /** Parsed {@code url} block. */
     static final class PageDraft {
         @Nullable String path;
         @Nullable String virtualHost;
@@ -65,6 +65,6 @@ final class CheckerDraft {
         long toOffset = -1;
     }
 
-    /** A regular expression and where it stands. */
+    /** Regular expression with its source token. */
     record RegexDraft(String text, Word word) {}
 }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Reads the blocks of a tree into drafts and has them assembled. For one configuration. */
+/** Compiler that parses the blocks of a syntax tree into drafts and assembles the model. Handles one configuration. */
 final class Compiler {
 
     private final KeepalivedFiles files;

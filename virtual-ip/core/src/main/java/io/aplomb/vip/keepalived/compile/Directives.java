@@ -2,7 +2,7 @@ package io.aplomb.vip.keepalived.compile;
 
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 
-/** The readers of all blocks. */
+/** Holder of the parsers for all block types. */
 final class Directives {
 
     private final GlobalDirectives global;

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Everything a configuration holds, as written, by name in file order. */
+/** All parsed blocks of a configuration, by name and in file order, before defaults and references are resolved. */
 final class Drafts {
 
     final GlobalDraft global = new GlobalDraft();
@@ -20,11 +20,11 @@ final class Drafts {
     final Map<String, List<VirtualServer.Service>> serverGroups = new LinkedHashMap<>();
     final List<VirtualServerDraft> virtualServers = new ArrayList<>();
 
-    /** Keeps a draft under its name; complains when the name is taken. */
+    /** Stores a draft under its name, or reports an error if the name is taken. */
     static <T> void put(Map<String, T> drafts, Word name, T draft, Diagnostics diagnostics) {
         if (drafts.putIfAbsent(name.text(), draft) != null) {
             diagnostics.error(
-                    name.position(), name.width(), "'%s' is there twice".formatted(name.text()));
+                    name.position(), name.width(), "'%s' is defined twice".formatted(name.text()));
         }
     }
 }

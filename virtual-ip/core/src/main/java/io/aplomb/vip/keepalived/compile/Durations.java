@@ -2,12 +2,12 @@ package io.aplomb.vip.keepalived.compile;
 
 import java.math.BigDecimal;
 
-/** Durations as the configuration writes them. */
+/** Formatter for durations in configuration syntax. */
 final class Durations {
 
     private Durations() {}
 
-    /** Nanoseconds as seconds, without needless zeros: {@code 0.25}. */
+    /** Formats nanoseconds as seconds without trailing zeros, such as {@code 0.25}. */
     static String seconds(long durationNs) {
         return BigDecimal.valueOf(durationNs, 9).stripTrailingZeros().toPlainString();
     }

@@ -4,7 +4,7 @@ import io.aplomb.base.config.Refusal;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How neighbours are told, as written, globally or for an instance; null where not written. */
+/** Parsed gratuitous ARP settings, global or of an instance. Fields are null if not set. */
 final class GarpDraft {
 
     /** keepalived's defaults. */
@@ -21,7 +21,7 @@ final class GarpDraft {
     @Nullable Long extraNs;
     boolean allExtra;
 
-    /** {@code vrrp_garp_...} globally, {@code garp_...} in an instance. */
+    /** Registers the handlers for {@code vrrp_garp_...} (global) or {@code garp_...} (instance). */
     static <D> void register(Registry<D> registry, String prefix, Function<D, GarpDraft> of) {
         registry.on(
                 prefix + "garp_master_delay",

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the model of {@code global_defs}. */
+/** Builds the model of {@code global_defs}. */
 final class GlobalAssembler {
 
     private final GlobalDraft draft;
@@ -26,17 +26,17 @@ final class GlobalAssembler {
         this.diagnostics = diagnostics;
     }
 
-    /** Whether instances and groups send e-mail that do not say. */
+    /** Returns whether instances and sync groups send e-mail by default. */
     static boolean mailsOfVrrp(GlobalDraft global) {
         return truth(global.alertVrrp, truth(global.alert, false));
     }
 
-    /** Whether virtual servers do. */
+    /** Returns whether virtual servers send e-mail by default. */
     static boolean mailsOfVirtualServers(GlobalDraft global) {
         return truth(global.alertChecker, truth(global.alert, false));
     }
 
-    /** Whether real servers do: they alone do unless told (manual, "real_server"). */
+    /** Returns whether real servers send e-mail by default. Unlike the others, they do unless configured otherwise (keepalived manual, "real_server"). */
     static boolean mailsOfRealServers(GlobalDraft global) {
         return truth(global.alertChecker, truth(global.alert, true));
     }
@@ -123,7 +123,7 @@ final class GlobalAssembler {
         for (FifoDraft fifo :
                 List.of(draft.notifyFifo, draft.vrrpNotifyFifo, draft.lvsNotifyFifo)) {
             if (fifo.path != null && fifo.position != null && !seen.add(fifo.path)) {
-                diagnostics.error(fifo.position, 0, "two pipes are both '%s'".formatted(fifo.path));
+                diagnostics.error(fifo.position, 0, "two FIFOs have the same path '%s'".formatted(fifo.path));
             }
         }
     }

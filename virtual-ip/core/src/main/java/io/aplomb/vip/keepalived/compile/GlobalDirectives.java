@@ -8,7 +8,7 @@ import io.aplomb.vip.keepalived.keyword.Scope;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The keywords of {@code global_defs}. */
+/** Handlers for the keywords of {@code global_defs}. */
 final class GlobalDirectives {
 
     private final BlockReader blocks;
@@ -56,7 +56,7 @@ final class GlobalDirectives {
                 "shutdown_script_timeout",
                 (line, draft) -> draft.shutdownTimeoutNs = line.seconds("seconds", 1, 1_000));
         registry.on("random_seed", (line, _) -> line.integer("a number", 0, 0xFFFF_FFFFL));
-        // The reader of files obeys it; inside other blocks it stands as well as here.
+        // The file reader handles this keyword, which is also valid inside other blocks.
         registry.on("include_check", (line, _) -> line.rest());
     }
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code global_defs} as written, defaults filled in. */
+/** Parsed {@code global_defs} block, initialized with the defaults. */
 final class GlobalDraft {
 
     static final long DEFAULT_CONNECT_TIMEOUT_NS = 30 * Line.SECOND_NS;
@@ -72,7 +72,7 @@ final class GlobalDraft {
     boolean higherPrioritySendAdvert;
     boolean notifyPriorityChanges;
 
-    /** A named pipe and who reads it. */
+    /** Parsed notify FIFO with its reader script. */
     static final class FifoDraft {
         @Nullable String path;
         @Nullable SourcePosition position;

@@ -5,7 +5,7 @@ import io.aplomb.vip.keepalived.keyword.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@code vrrp_sync_group} as written. */
+/** Parsed {@code vrrp_sync_group} block. */
 final class GroupDraft implements TrackDraft.Owner, NotifyDraft.Owner {
 
     final Word name;

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What this compiler handles, to be held against the table of keywords. */
+/** List of the keywords that the compiler handles, for comparison with the keyword table. */
 public final class HandledKeywords {
 
-    /** The reader of files handles these. */
+    /** Keywords that the file reader handles. */
     private static final List<String> INCLUDES =
             List.of("include", "includer", "includem", "includew", "includeb", "includea");
 
     private HandledKeywords() {}
 
-    /** The keywords that have a handler, by scope. */
+    /** Returns the keywords that have a handler, by scope. */
     public static Map<Scope, Set<String>> all() {
         Compiler compiler =
                 new Compiler(
@@ -55,7 +55,7 @@ public final class HandledKeywords {
         return all;
     }
 
-    /** Nothing is read to list keywords. */
+    /** Stub, since listing keywords reads no files. */
     private enum NoFiles implements KeepalivedFiles {
         INSTANCE;
 

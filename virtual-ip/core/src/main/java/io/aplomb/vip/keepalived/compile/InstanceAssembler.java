@@ -14,15 +14,12 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the model of one {@code vrrp_instance}: what the protocol does not allow is refused, or,
- * where keepalived itself puts it right, put right in the same way with a warning.
- */
+/** Builds the model of one {@code vrrp_instance}. Rejects settings that the protocol forbids, unless keepalived corrects them, in which case it applies the same correction and warns. */
 final class InstanceAssembler {
 
     private static final long CENTISECOND_NS = 10_000_000L;
 
-    /** The field of version 3 has 12 bits (RFC 9568 section 5.2.7). */
+    /** The version 3 interval field has 12 bits (RFC 9568 section 5.2.7). */
     private static final long MAX_INTERVAL_V3_NS = 4_095 * CENTISECOND_NS;
 
     private static final int OWNER_PRIORITY = 255;
@@ -78,7 +75,7 @@ final class InstanceAssembler {
                 draft.name.position());
     }
 
-    /** The first address decides; without any, the source address or {@code native_ipv6}. */
+    /** Returns whether the instance uses IPv6, based on the first address, else the source address, else {@code native_ipv6}. */
     private boolean family() {
         if (!draft.addresses.isEmpty()) {
             return draft.addresses.getFirst().address().v6();
@@ -91,7 +88,7 @@ final class InstanceAssembler {
         int wanted = Objects.requireNonNullElse(draft.version, global.version);
         if (v6 && wanted == 2) {
             if (draft.versionWord != null) {
-                warn(draft.versionWord, "IPv6 needs version 3, which is used", "write version 3");
+                warn(draft.versionWord, "IPv6 requires version 3, which will be used", "write version 3");
             }
             return 3;
         }
@@ -125,7 +122,7 @@ final class InstanceAssembler {
                 diagnostics.error(
                         address.position(),
                         address.text().length(),
-                        "'%s' is not %s as the first address is"
+                        "'%s' is not %s, unlike the first address"
                                 .formatted(address.text(), Families.name(v6)),
                         "move it to virtual_ipaddress_excluded, or to an instance of its own");
             }
@@ -147,7 +144,7 @@ final class InstanceAssembler {
         if (source != null && source.v6() != v6 && draft.sourceWord != null) {
             error(
                     draft.sourceWord,
-                    "'%s' is not %s as the addresses are".formatted(source, Families.name(v6)),
+                    "'%s' is not %s, unlike the virtual addresses".formatted(source, Families.name(v6)),
                     "write a source address of the same family");
         }
     }
@@ -175,8 +172,8 @@ final class InstanceAssembler {
             warn(
                     draft.advertWord,
                     version == 2
-                            ? "version 2 counts whole seconds: the interval is " + seconds + " s"
-                            : "version 3 counts 0.01 s up to 40.95 s: the interval is "
+                            ? "version 2 supports only whole seconds: the interval is " + seconds + " s"
+                            : "version 3 supports steps of 0.01 s up to 40.95 s: the interval is "
                                     + seconds
                                     + " s",
                     version == 2 && wanted % CENTISECOND_NS == 0 && wanted <= MAX_INTERVAL_V3_NS
@@ -194,20 +191,20 @@ final class InstanceAssembler {
         if (draft.authType == null || draft.authPassword == null) {
             error(
                     at,
-                    "an authentication needs a type and a password",
+                    "authentication requires a type and a password",
                     "write auth_type PASS and auth_pass PASSWORD");
             return null;
         }
         if (version == 3 || strict) {
             String reason = version == 3 ? "version 3" : "strict mode";
-            warn(at, reason + " has no authentication: it is left out", "remove the block");
+            warn(at, reason + " has no authentication: the block is ignored", "remove the block");
             return null;
         }
         if (draft.authType == Instance.Authentication.Type.AH) {
             error(
                     at,
                     "auth_type AH is not supported",
-                    "write auth_type PASS on all machines; it protects as little against attacks");
+                    "write auth_type PASS on all machines; neither type protects against attacks");
         }
         return new Instance.Authentication(draft.authType, draft.authPassword);
     }
@@ -228,7 +225,7 @@ final class InstanceAssembler {
         if (unicast != null) {
             warn(
                     unicast,
-                    "'%s' without any unicast_peer: adverts go by multicast".formatted(unicast),
+                    "'%s' without any unicast_peer: adverts are sent by multicast".formatted(unicast),
                     "write unicast_peer { ADDRESS }, or mcast_src_ip for the source address");
         }
         Word groupWord = draft.groupWord;
@@ -244,10 +241,10 @@ final class InstanceAssembler {
 
     private Transport unicast() {
         if (strict) {
-            error(draft.name, "strict mode has no unicast", "remove the peers, or vrrp_strict");
+            error(draft.name, "strict mode does not allow unicast", "remove the peers, or vrrp_strict");
         }
         if (draft.groupWord != null) {
-            warn(draft.groupWord, "with unicast no group is used", "remove mcast_dst_ip");
+            warn(draft.groupWord, "the multicast group is ignored with unicast", "remove mcast_dst_ip");
         }
         boolean check =
                 Objects.requireNonNullElse(draft.checkUnicastSource, global.checkUnicastSource);
@@ -331,18 +328,18 @@ final class InstanceAssembler {
         if (!draft.peers.isEmpty() && !fromBase) {
             warn(
                     draft.vmacWord,
-                    "with unicast, adverts use the interface below",
+                    "with unicast, adverts use the base interface",
                     "write vmac_xmit_base");
             fromBase = true;
         }
         if (strict && fromBase && draft.xmitBaseWord != null) {
-            warn(draft.xmitBaseWord, "strict mode has no vmac_xmit_base", "remove it");
+            warn(draft.xmitBaseWord, "strict mode does not allow vmac_xmit_base", "remove it");
             fromBase = false;
         }
         return new VirtualMac(draft.vmacName, macAddress(), fromBase);
     }
 
-    /** Five octets are completed with the virtual router id. */
+    /** Returns the MAC address. A five-byte address is completed with the VRID. */
     private @Nullable Bytes macAddress() {
         Bytes written = draft.vmacAddress;
         if (written == null || written.length() == MAC_OCTETS) {

@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The keywords of {@code vrrp_instance}. */
+/** Handlers for the keywords of {@code vrrp_instance}. */
 final class InstanceDirectives {
 
-    /** The field of the packet (RFC 2338 section 5.3.10). */
+    /** Size of the authentication data field (RFC 2338 section 5.3.10). */
     private static final int PASSWORD_OCTETS = 8;
 
     private final BlockReader blocks;
@@ -92,7 +92,7 @@ final class InstanceDirectives {
                 draft.state = Instance.State.BACKUP;
                 line.warning(
                         word,
-                        "there is no state '%s': the instance starts as BACKUP"
+                        "unknown state '%s': the instance starts as BACKUP"
                                 .formatted(word.text()),
                         "write state BACKUP");
             }
@@ -117,14 +117,14 @@ final class InstanceDirectives {
         Word word = line.take("a password");
         byte[] octets = word.text().getBytes(StandardCharsets.UTF_8);
         if (octets.length == 0) {
-            throw line.error(word, "an empty password");
+            throw line.error(word, "the password is empty");
         }
         if (octets.length > PASSWORD_OCTETS) {
             octets = Arrays.copyOf(octets, PASSWORD_OCTETS);
             String kept = new String(octets, StandardCharsets.UTF_8);
             line.warning(
                     word,
-                    "a password has %d characters at most: the rest is cut off"
+                    "the password is truncated to %d characters"
                             .formatted(PASSWORD_OCTETS),
                     "write auth_pass %s, on all machines".formatted(kept));
         }
@@ -187,7 +187,7 @@ final class InstanceDirectives {
         }
         draft.peers.add(new Transport.Peer(address, min, max));
         if (min > max) {
-            throw line.error(line.keyword(), "min_ttl is above max_ttl: no packet would be taken");
+            throw line.error(line.keyword(), "min_ttl is above max_ttl: no packet would be accepted");
         }
     }
 

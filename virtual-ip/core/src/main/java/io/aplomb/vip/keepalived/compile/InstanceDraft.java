@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code vrrp_instance} as written; null where not written. */
+/** Parsed {@code vrrp_instance} block. Nullable fields are null if not set. */
 final class InstanceDraft implements TrackDraft.Owner, NotifyDraft.Owner {
 
-    /** What routers have that are not told otherwise (RFC 9568 section 5.2.4). */
+    /** Default priority (RFC 9568 section 5.2.4). */
     static final int DEFAULT_PRIORITY = 100;
 
     final Word name;

@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The words of one statement, taken from left to right, and the way to complain about any of them.
- * For one thread and one statement.
- */
+/** Cursor over the tokens of one statement, with typed accessors and error reporting. Not thread-safe. */
 final class Line {
 
     static final long SECOND_NS = 1_000_000_000L;
@@ -45,7 +42,7 @@ final class Line {
         this.diagnostics = diagnostics;
     }
 
-    /** A line whose first word is an argument, as in a list of addresses. */
+    /** Returns a cursor that treats the first token as an argument, as in a list of addresses. */
     static Line ofList(Statement statement, Diagnostics diagnostics) {
         Line line = new Line(statement, diagnostics);
         line.next = 0;
@@ -64,12 +61,12 @@ final class Line {
         return next < statement.terms().size();
     }
 
-    /** The next word without taking it. */
+    /** Returns the next token without consuming it, or null at the end. */
     @Nullable Word peek() {
         return hasNext() ? statement.terms().get(next).word() : null;
     }
 
-    /** Takes the next word if it is this one. */
+    /** Consumes the next token if it equals the text. */
     boolean takeIf(String text) {
         Word word = peek();
         if (word == null || !word.is(text)) {
@@ -91,14 +88,14 @@ final class Line {
         return statement.terms().get(next++);
     }
 
-    /** All words not yet taken. */
+    /** Consumes and returns the remaining tokens. */
     List<Word> rest() {
         List<Word> words = statement.terms().stream().skip(next).map(Term::word).toList();
         next = statement.terms().size();
         return words;
     }
 
-    /** The block, which must be there. */
+    /** Returns the statement's block, or throws if it has none. */
     Block block() throws Refusal {
         blockTaken = true;
         Block block = statement.block();
@@ -112,13 +109,13 @@ final class Line {
         return block;
     }
 
-    /** Complains about what was not read. */
+    /** Reports unconsumed tokens and an unexpected block. */
     void end() {
         if (hasNext()) {
             Word extra = statement.terms().get(next).word();
             warning(
                     extra,
-                    "'%s' and what follows on the line has no effect".formatted(extra.text()),
+                    "'%s' and the rest of the line are ignored".formatted(extra.text()),
                     "remove it, or put words that belong together in quotes");
         }
         if (statement.block() != null && !blockTaken) {
@@ -146,7 +143,7 @@ final class Line {
         return value;
     }
 
-    /** Seconds with a fraction, in nanoseconds; the limits are seconds. */
+    /** Parses decimal seconds and returns nanoseconds. The limits are in seconds. */
     long seconds(String what, double leastSeconds, double mostSeconds) throws Refusal {
         return seconds(take(what), leastSeconds, mostSeconds);
     }
@@ -172,7 +169,7 @@ final class Line {
         return BigDecimal.valueOf(seconds).stripTrailingZeros().toPlainString();
     }
 
-    /** {@code on} and its kin; true when the line ends here. */
+    /** Parses a boolean such as {@code on} or {@code no}. A missing value means true. */
     boolean truth() throws Refusal {
         if (!hasNext()) {
             return true;
@@ -198,7 +195,7 @@ final class Line {
         return address;
     }
 
-    /** A constant by its name, in either case. */
+    /** Parses an enum constant, ignoring case. */
     <E extends Enum<E>> E constant(Class<E> type, String what) throws Refusal {
         Word word = take(what);
         for (E constant : type.getEnumConstants()) {
@@ -206,7 +203,8 @@ final class Line {
                 return constant;
             }
         }
-        // Words such as scopes are written small, others such as protocols large.
+        // Suggest names in the case that the user typed: scopes are usually lower case, protocols
+        // upper case.
         boolean small = word.text().equals(word.text().toLowerCase(Locale.ROOT));
         List<String> names =
                 Arrays.stream(type.getEnumConstants())
@@ -216,7 +214,7 @@ final class Line {
         throw unknown(word, what, names);
     }
 
-    /** Complains about a word which is none of the known ones. */
+    /** Returns an error for an unknown value, with a suggestion. */
     Refusal unknown(Word word, String what, Collection<String> known) {
         String message = "unknown %s '%s'".formatted(what, word.text());
         return Suggestions.nearest(word.text(), known)

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whom an instance or a group tells of its state, as written. */
+/** Parsed notification settings of an instance or sync group. */
 final class NotifyDraft {
 
-    /** The occasions that have a script each. */
+    /** Events that can each have a notify script. */
     enum Occasion {
         NOTIFY_MASTER,
         NOTIFY_BACKUP,
@@ -29,7 +29,7 @@ final class NotifyDraft {
         }
     }
 
-    /** Something that tells others of its state. */
+    /** Draft that has notification settings. */
     interface Owner {
         NotifyDraft notifications();
     }
@@ -70,7 +70,7 @@ final class NotifyDraft {
         Script script = Scripts.withUser(line);
         if (scripts.putIfAbsent(occasion, script) != null) {
             throw line.error(
-                    line.keyword(), "'%s' is there twice".formatted(line.keyword().text()));
+                    line.keyword(), "'%s' is specified twice".formatted(line.keyword().text()));
         }
     }
 

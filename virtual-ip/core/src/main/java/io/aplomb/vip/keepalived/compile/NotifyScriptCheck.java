@@ -10,20 +10,16 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * Finds shell scripts that read more arguments than they get. {@code notify} appends four to those
- * written; {@code notify_master} and its kin append none, so a script made for the one finds {@code
- * $3} empty when run by the other, and does nothing.
- */
+/** Check for shell scripts that read more arguments than they receive. {@code notify} appends four arguments, but {@code notify_master} and the other state scripts append none. A script written for the former finds {@code $3} empty when run as the latter, and does nothing. */
 final class NotifyScriptCheck {
 
-    /** Longer scripts are not looked into. */
+    /** Larger scripts are not inspected. */
     private static final int MAX_SCRIPT_OCTETS = 256 * 1024;
 
     private static final int APPENDED_BY_NOTIFY = 4;
     private static final Pattern SHELL = Pattern.compile("\\A#!.*sh\\b");
 
-    /** To the shell, what stands in single quotes is no parameter. */
+    /** Matches comments and single-quoted text, in which the shell expands no parameters. */
     private static final Pattern NO_CODE = Pattern.compile("(?m)(^|\\s)#.*$|'[^'\\n]*'");
 
     private static final Pattern PARAMETER = Pattern.compile("\\$(?:([1-9])|\\{([1-9])[}:%#-])");
@@ -36,11 +32,7 @@ final class NotifyScriptCheck {
         this.diagnostics = diagnostics;
     }
 
-    /**
-     * Looks at the scripts of an instance or a group.
-     *
-     * @param type what {@code notify} gives as first argument: INSTANCE or GROUP
-     */
+    /** Checks the scripts of an instance or sync group. @param type the first argument that {@code notify} passes: INSTANCE or GROUP */
     void check(String type, String name, Map<Occasion, Script> scripts) {
         scripts.forEach((occasion, script) -> check(type, name, occasion, script));
     }
@@ -56,7 +48,7 @@ final class NotifyScriptCheck {
         diagnostics.warning(
                 script.position(),
                 0,
-                "%s reads $%d but gets %s from %s: it will find nothing there"
+                "%s reads $%d but gets %s from %s: the parameter will be empty"
                         .formatted(script.program(), read, arguments, occasion.keyword()),
                 advice(type, name, occasion, script));
     }
@@ -74,7 +66,7 @@ final class NotifyScriptCheck {
                 .formatted(occasion.keyword(), program, type, name, state, program);
     }
 
-    /** The highest positional parameter of a shell script; 0 for anything else. */
+    /** Returns the highest positional parameter that a shell script uses, or 0 for other programs. */
     private int highestParameter(String program) {
         if (!program.startsWith("/")
                 || !(files.read(program) instanceof KeepalivedFiles.Content.Octets octets)

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** The blocks {@code url} of {@code HTTP_GET} and {@code SSL_GET}. */
+/** Parser for the {@code url} blocks of {@code HTTP_GET} and {@code SSL_GET}. */
 final class PageReader {
 
     private static final Pattern DIGEST = Pattern.compile("[0-9a-fA-F]{32}");
@@ -23,7 +23,7 @@ final class PageReader {
     private static final List<Checker.StatusRange> SUCCESS =
             List.of(new Checker.StatusRange(200, 299));
 
-    /** The options of PCRE2 that mean the same in Java; 0 for what Java always does. */
+    /** PCRE2 options with their Java equivalents, or 0 where Java needs no flag. */
     private static final Map<String, Integer> REGEX_OPTIONS =
             Map.ofEntries(
                     Map.entry("caseless", Pattern.CASE_INSENSITIVE),
@@ -58,10 +58,10 @@ final class PageReader {
         registry.on("regex_options", PageReader::options);
         registry.on(
                 "regex_min_offset",
-                (line, page) -> page.fromOffset = line.integer("octets", 0, Integer.MAX_VALUE));
+                (line, page) -> page.fromOffset = line.integer("bytes", 0, Integer.MAX_VALUE));
         registry.on(
                 "regex_max_offset",
-                (line, page) -> page.toOffset = line.integer("octets", 0, Integer.MAX_VALUE));
+                (line, page) -> page.toOffset = line.integer("bytes", 0, Integer.MAX_VALUE));
     }
 
     Registry<PageDraft> registry() {
@@ -72,7 +72,7 @@ final class PageReader {
         PageDraft page = new PageDraft();
         blocks.read(line, registry, page);
         if (page.path == null) {
-            throw line.error(line.keyword(), "a url without a path", "write path /");
+            throw line.error(line.keyword(), "the url has no path", "write path /");
         }
         return page;
     }
@@ -99,7 +99,7 @@ final class PageReader {
             @Nullable String end = matcher.group(2);
             int last = end == null ? first : Integer.parseInt(end);
             if (last < first) {
-                throw line.error(word, "an empty range of status codes");
+                throw line.error(word, "the range of status codes is empty");
             }
             page.statuses.add(new Checker.StatusRange(first, last));
         } while (line.hasNext());
@@ -116,7 +116,7 @@ final class PageReader {
         } while (line.hasNext());
     }
 
-    /** The page; null when its regular expression is none, which is reported. */
+    /** Builds the page. Reports an error and returns null if its regular expression is invalid. */
     static Checker.@Nullable Page build(
             PageDraft page, @Nullable String virtualHost, Diagnostics diagnostics) {
         Pattern pattern = null;

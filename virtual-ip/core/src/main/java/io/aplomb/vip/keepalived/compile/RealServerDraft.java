@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code real_server} as written. */
+/** Parsed {@code real_server} block. */
 final class RealServerDraft {
 
     final IpAddress address;

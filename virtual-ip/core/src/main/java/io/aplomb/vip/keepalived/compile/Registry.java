@@ -7,11 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The keywords of a kind of block and who reads them.
- *
- * @param <D> the draft they fill
- */
+/** Keyword handlers for one type of block. @param <D> the draft type that the handlers populate */
 final class Registry<D> {
 
     private final Scope scope;
@@ -31,10 +27,10 @@ final class Registry<D> {
     }
 
     Handler<D> named(String keyword) {
-        return Check.present(handlers.get(keyword), "the reader of " + keyword);
+        return Check.present(handlers.get(keyword), "the handler for " + keyword);
     }
 
-    /** Every keyword that has a handler, sorted. */
+    /** Returns the sorted keywords that have a handler. */
     Set<String> keywords() {
         return new TreeSet<>(handlers.keySet());
     }

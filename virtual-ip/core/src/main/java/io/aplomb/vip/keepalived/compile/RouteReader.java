@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the routes of {@code virtual_routes}, written as for {@code ip route add}. */
+/** Parser for the entries of {@code virtual_routes}, which use the syntax of {@code ip route add}. */
 final class RouteReader {
 
     private static final long MAX_NUMBER = 0xFFFF_FFFFL;
@@ -23,7 +23,7 @@ final class RouteReader {
     private final RouteTables tables;
     private final Registry<Draft> options = new Registry<>(Scope.ROUTE);
 
-    /** A way to go, being read. */
+    /** Mutable next hop under construction. */
     private static final class HopDraft {
         private @Nullable IpAddress gateway;
         private @Nullable String device;
@@ -35,7 +35,7 @@ final class RouteReader {
         }
     }
 
-    /** A route being read. */
+    /** Mutable route under construction. */
     private static final class Draft {
         private Kind kind = Kind.UNICAST;
         private @Nullable IpNetwork destination;
@@ -112,7 +112,7 @@ final class RouteReader {
             options.on(
                     name, (line, draft) -> draft.metric = line.integer("a number", 0, MAX_NUMBER));
         }
-        options.on("mtu", (line, draft) -> draft.mtu = (int) line.integer("octets", 68, 65_535));
+        options.on("mtu", (line, draft) -> draft.mtu = (int) line.integer("bytes", 68, 65_535));
         for (String name : List.of("tos", "dsfield")) {
             options.on(name, (line, draft) -> draft.tos = typeOfService(line));
         }
@@ -124,12 +124,12 @@ final class RouteReader {
         Word word = line.take("a weight");
         if (!draft.hasNexthops) {
             throw line.error(
-                    word, "a weight without nexthop", "write nexthop via ADDRESS weight NUMBER");
+                    word, "weight requires nexthop", "write nexthop via ADDRESS weight NUMBER");
         }
         draft.hop().weight = (int) line.integer(word, "a weight", 1, 256);
     }
 
-    /** Reads a list of routes. */
+    /** Parses a block of routes. */
     void read(Line line, List<VirtualRoute> into) throws Refusal {
         blocks.items(line.block(), this::item, into);
     }
@@ -143,7 +143,7 @@ final class RouteReader {
             if (network && draft.destination == null && !draft.isDefault) {
                 destination(line, word, draft);
             } else if (network) {
-                throw line.error(word, "a second destination", "write one route a line");
+                throw line.error(word, "the route has a second destination", "write one route per line");
             } else if (blocks.known(Scope.ROUTE, word)) {
                 options.named(word.text()).read(line, draft);
             } else if (word.is("protocol") || word.is("proto")) {
@@ -161,7 +161,7 @@ final class RouteReader {
             destination = new IpNetwork(anyAddress(draft), 0);
         }
         if (destination == null) {
-            throw line.error(first, "a route without a destination");
+            throw line.error(first, "the route has no destination");
         }
         boolean v6 = destination.address().v6();
         boolean mixed =
@@ -169,7 +169,7 @@ final class RouteReader {
                         || draft.hops.stream()
                                 .anyMatch(h -> h.gateway != null && h.gateway.v6() != v6);
         if (mixed) {
-            throw line.error(first, "a route whose addresses are not of one family");
+            throw line.error(first, "the route mixes IPv4 and IPv6 addresses");
         }
         boolean discards = draft.kind != Kind.UNICAST;
         warnOfUntracked(line, first, draft);
@@ -189,12 +189,12 @@ final class RouteReader {
                 first.position());
     }
 
-    /** As in keepalived, only a route with an interface of its own is watched. */
+    /** Warns about a route without an interface, which is not tracked, as in keepalived. */
     private static void warnOfUntracked(Line line, Word first, Draft draft) {
         if (draft.tracked && draft.device == null) {
             line.warning(
                     first,
-                    "a route without an interface is not watched",
+                    "a route without an interface is not tracked",
                     "write dev INTERFACE, or no_track");
         }
     }
@@ -226,7 +226,7 @@ final class RouteReader {
         return address;
     }
 
-    /** {@code dev} counts for each way that has none, wherever it stands. */
+    /** Applies {@code dev} to the current hop and to every earlier hop that has no interface. */
     private static void device(Line line, Draft draft) throws Refusal {
         String device = line.take("an interface").text();
         draft.device = draft.hasNexthops ? draft.device : device;
@@ -243,7 +243,7 @@ final class RouteReader {
                 return value;
             }
         } catch (NumberFormatException _) {
-            // The same complaint as for a number out of range.
+            // Reported below, like a number out of range.
         }
         throw line.error(word, "'%s' is not within 0..255".formatted(word.text()));
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The names of routing tables: the kernel's own, and those of the system's file. */
+/** Resolver for routing table names, both the built-in ones and those in rt_tables. */
 final class RouteTables {
 
     /** The table {@code main}. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** No two instances may hear each other's adverts as their own. */
+/** Check that no two instances would receive each other's adverts. */
 final class RouterIdCheck {
 
     private final Diagnostics diagnostics;
@@ -19,7 +19,7 @@ final class RouterIdCheck {
         this.diagnostics = diagnostics;
     }
 
-    /** What tells the adverts of one virtual router from those of another. */
+    /** Properties that distinguish the adverts of different virtual routers. */
     private record Key(String link, int routerId, boolean v6, Object transport) {}
 
     void check(List<Instance> instances, Map<String, InstanceDraft> drafts) {
@@ -56,7 +56,7 @@ final class RouterIdCheck {
                     at.width(),
                     "the instance '%s' has the virtual_router_id %s on the same interface"
                             .formatted(other.name(), at.text()),
-                    "give each instance of an interface a number of its own");
+                    "give each instance on an interface its own virtual_router_id");
         }
     }
 }

@@ -9,21 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the programs that a configuration names. */
+/** Parser for the script commands in a configuration. */
 final class Scripts {
 
     private Scripts() {}
 
-    /** {@code PROGRAM|"PROGRAM ARGUMENT ..." [USER [GROUP]]}. */
+    /** Parses {@code PROGRAM|"PROGRAM ARGUMENT ..." [USER [GROUP]]}. */
     static Script withUser(Line line) throws Refusal {
         Term term = line.takeTerm("a program, in quotes when it has arguments");
         return script(line, term, line.hasNext() ? user(line) : null);
     }
 
-    /**
-     * {@code PROGRAM|"PROGRAM ARGUMENT ..."} alone. What follows without quotes would be lost, and
-     * the program would run without its arguments.
-     */
+    /** Parses {@code PROGRAM|"PROGRAM ARGUMENT ..."} and rejects further tokens, because the program would otherwise run without its unquoted arguments. */
     static Script alone(Line line) throws Refusal {
         Term term = line.takeTerm("a program, in quotes when it has arguments");
         if (line.hasNext()) {
@@ -39,18 +36,18 @@ final class Scripts {
     private static Script script(Line line, Term term, @Nullable ScriptUser user) throws Refusal {
         List<String> words = words(line, term);
         if (words.isEmpty()) {
-            throw line.error(term.word(), "an empty program");
+            throw line.error(term.word(), "the program name is empty");
         }
         return new Script(words, user, term.word().position());
     }
 
-    /** {@code USER [GROUP]}. */
+    /** Parses {@code USER [GROUP]}. */
     static ScriptUser user(Line line) throws Refusal {
         String user = line.take("a user").text();
         return new ScriptUser(user, line.hasNext() ? line.take("a group").text() : null);
     }
 
-    /** The words of a program's line: blanks divide them, quotes keep them together. */
+    /** Splits a command line at whitespace outside quotes. */
     private static List<String> words(Line line, Term term) throws Refusal {
         List<String> words = new ArrayList<>();
         String text = term.decoded();
@@ -80,7 +77,7 @@ final class Scripts {
             }
         }
         if (quote != 0) {
-            throw line.error(term.word(), "a quote inside the program's line has no end");
+            throw line.error(term.word(), "unterminated quote in the command line");
         }
         if (inWord) {
             words.add(word.toString());
@@ -88,7 +85,7 @@ final class Scripts {
         return words;
     }
 
-    /** The script as somebody else's if it names nobody. */
+    /** Returns the script with the given user, unless it already has one. */
     static @Nullable Script as(@Nullable Script script, @Nullable ScriptUser user) {
         return script == null || script.user() != null || user == null
                 ? script

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the model of the virtual servers. */
+/** Builds the model of the virtual servers. */
 final class ServerAssembler {
 
     private final Drafts drafts;
@@ -36,7 +36,7 @@ final class ServerAssembler {
         for (VirtualServerDraft draft : drafts.virtualServers) {
             Protocol protocol = protocol(draft);
             if (!names.add(draft.name + " " + protocol)) {
-                error(draft.at, "virtual_server %s is there twice".formatted(draft.name));
+                error(draft.at, "virtual_server %s is defined twice".formatted(draft.name));
             }
             servers.add(virtualServer(draft, protocol));
         }
@@ -70,7 +70,7 @@ final class ServerAssembler {
                 draft.at.position());
     }
 
-    /** keepalived takes UDP where none is written, which hardly anybody means. */
+    /** Requires an explicit protocol, because keepalived's default of UDP is rarely intended. */
     private Protocol protocol(VirtualServerDraft draft) {
         Protocol protocol = draft.protocol;
         if (protocol == null && !(draft.service instanceof Service.Mark)) {
@@ -114,26 +114,26 @@ final class ServerAssembler {
             error(draft.at, "without a port, persistence_timeout is needed");
         }
         if (draft.onePacket && protocol != Protocol.UDP) {
-            error(draft.at, "ops is for protocol UDP");
+            error(draft.at, "ops requires protocol UDP");
         }
         if ((draft.hashPort || draft.hashFallback) && draft.scheduler != Scheduler.SH) {
-            error(draft.at, "sh-port and sh-fallback are for lb_algo sh");
+            error(draft.at, "sh-port and sh-fallback require lb_algo sh");
         }
         if (draft.forwarding == null) {
             diagnostics.warning(
                     draft.at.position(),
                     draft.at.width(),
-                    "the virtual server has no lb_kind: NAT is taken",
+                    "the virtual server has no lb_kind: NAT is assumed",
                     "write lb_kind NAT, DR or TUN");
         }
         Word hysteresis = draft.hysteresisWord;
         if (hysteresis != null && draft.hysteresis >= draft.quorum) {
-            error(hysteresis, "hysteresis must be below quorum, which would never be lost");
+            error(hysteresis, "hysteresis must be below quorum, or the quorum would never be lost");
         }
         checkFamilies(draft, services);
     }
 
-    /** Only a tunnel leads from one family to the other. */
+    /** Checks the address families, which may differ only with tunnelling. */
     private void checkFamilies(VirtualServerDraft draft, List<Service> services) {
         for (Service service : services) {
             if (!(service instanceof Service.Addresses addresses)) {
@@ -145,7 +145,7 @@ final class ServerAssembler {
                     diagnostics.error(
                             real.position,
                             0,
-                            "the real server %s is not %s as the virtual server is"
+                            "the real server %s is not %s, unlike the virtual server"
                                     .formatted(
                                             real.address, Families.name(addresses.first().v6())));
                 }
@@ -263,7 +263,7 @@ final class ServerAssembler {
             diagnostics.error(
                     draft.position,
                     draft.kind.name().length(),
-                    "%s asks for no page".formatted(draft.kind),
+                    "%s has no url".formatted(draft.kind),
                     "write url { path / }");
             return null;
         }

@@ -5,10 +5,7 @@ import io.aplomb.vip.model.Checker;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When checks run, as written for a virtual server, a real server or a check; each inherits from
- * the one above it. Null where not written.
- */
+/** Parsed check timing of a virtual server, real server or check, each of which inherits from its parent. Fields are null if not set. */
 final class TimingDraft {
 
     private static final double MAX_SECONDS = 86_400;
@@ -24,7 +21,7 @@ final class TimingDraft {
     private @Nullable Boolean alpha;
     private @Nullable Boolean logAllFailures;
 
-    /** What a kind of check does unless told; a delay of null is that between checks. */
+    /** Defaults for a check type. A null retry delay means the check interval. */
     record Defaults(int retries, @Nullable Long retryDelayNs) {
         static final Defaults TCP = new Defaults(1, Line.SECOND_NS);
         static final Defaults HTTP = new Defaults(1, 3 * Line.SECOND_NS);
@@ -55,7 +52,7 @@ final class TimingDraft {
         }
     }
 
-    /** The old name of {@code retry}. */
+    /** Registers the legacy name of {@code retry}. */
     static <D> void registerOldName(Registry<D> registry, Function<D, TimingDraft> of) {
         registry.on("nb_get_retry", (line, draft) -> of.apply(draft).retries = retries(line));
     }
@@ -69,7 +66,7 @@ final class TimingDraft {
         return (int) line.integer("a number of tries", 0, MAX_RETRIES);
     }
 
-    /** What counts here, where nothing is written taken from above. */
+    /** Returns these settings with unset values inherited from the parent. */
     TimingDraft over(TimingDraft above) {
         TimingDraft merged = new TimingDraft();
         merged.delayNs = or(delayNs, above.delayNs);

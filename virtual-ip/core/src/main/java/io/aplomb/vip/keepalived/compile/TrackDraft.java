@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an instance or a group watches, as written. */
+/** Parsed list of the items that an instance or sync group tracks. */
 final class TrackDraft {
 
-    /** What can be watched, and the largest weight. */
+    /** Type of a tracked item, with its maximum weight. */
     enum Kind {
         INTERFACE(253),
         SCRIPT(253),
@@ -29,7 +29,7 @@ final class TrackDraft {
             return "track_" + name().toLowerCase(Locale.ROOT);
         }
 
-        /** The block that gives such a thing its name. */
+        /** Returns the keyword of the block that declares such an item. */
         String declaredBy() {
             return switch (this) {
                 case INTERFACE -> "interface";
@@ -40,14 +40,10 @@ final class TrackDraft {
         }
     }
 
-    /**
-     * One thing watched.
-     *
-     * @param weight null for the thing's own default
-     */
+    /** Reference to a tracked item. @param weight null for the item's default */
     record Item(Word name, @Nullable Integer weight, @Nullable Boolean reverse) {}
 
-    /** Something that has a list of things watched. */
+    /** Draft that has tracked items. */
     interface Owner {
         TrackDraft tracking();
     }
@@ -84,7 +80,7 @@ final class TrackDraft {
             }
         }
         if (of(kind).stream().anyMatch(item -> item.name().is(name.text()))) {
-            throw line.error(name, "'%s' is watched twice".formatted(name.text()));
+            throw line.error(name, "'%s' is tracked twice".formatted(name.text()));
         }
         items.computeIfAbsent(kind, added -> new ArrayList<>())
                 .add(new Item(name, weight, reverse));

@@ -7,7 +7,7 @@ import io.aplomb.vip.keepalived.keyword.Scope;
 import io.aplomb.vip.model.TrackFile;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code track_file} as written. */
+/** Parsed {@code track_file} block. */
 final class TrackFileDraft {
 
     private static final int MAX_WEIGHT = Integer.MAX_VALUE;
@@ -42,7 +42,7 @@ final class TrackFileDraft {
         draft.initial = new TrackFile.InitialValue(value, overwrite);
     }
 
-    /** Null when there is no file; that is reported. */
+    /** Builds the model. Reports an error and returns null if no file is specified. */
     @Nullable TrackFile build(Diagnostics diagnostics) {
         if (path == null) {
             diagnostics.error(

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code vrrp_track_process} as written. */
+/** Parsed {@code vrrp_track_process} block. */
 final class TrackProcessDraft {
 
     private static final int MAX_QUORUM = 65_535;
@@ -20,7 +20,7 @@ final class TrackProcessDraft {
     private @Nullable ParameterMatch match;
     private boolean fullCommand;
 
-    /** The manual says 1; keepalived 2.2.7 goes to its fault state, so means 0. */
+    /** The manual gives a default of 1, but keepalived 2.2.7 enters the fault state, which implies 0. */
     private Weights.Weight weight = new Weights.Weight(0, false);
 
     private int quorum = 1;
@@ -87,7 +87,7 @@ final class TrackProcessDraft {
                 });
     }
 
-    /** Null when no process is named; that is reported. */
+    /** Builds the model. Reports an error and returns null if no process is specified. */
     @Nullable TrackProcess build(Diagnostics diagnostics) {
         if (command.isEmpty()) {
             diagnostics.error(
@@ -97,7 +97,7 @@ final class TrackProcessDraft {
                     "write process NAME");
             return null;
         }
-        // With a most of 0 the process must not run at all: no least is meant then.
+        // A maximum of 0 means that the process must not run, so the minimum does not apply.
         int least = quorumMax == 0 ? 0 : quorum;
         if (quorumMaxWord != null && least > quorumMax) {
             diagnostics.error(
@@ -121,7 +121,7 @@ final class TrackProcessDraft {
                 name.position());
     }
 
-    /** {@code param_match} without parameters means that there are none (manual). */
+    /** {@code param_match} without parameters means that the process must have none (keepalived manual). */
     private ParameterMatch parameterMatch(List<String> parameters) {
         if (parameters.isEmpty()) {
             return match == null ? ParameterMatch.NONE : ParameterMatch.EXACT;

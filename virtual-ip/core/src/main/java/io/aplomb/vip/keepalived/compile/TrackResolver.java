@@ -19,11 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fills in the weights of what is watched, and takes out what cannot count: weights of members of a
- * group would let its instances disagree, and the owner of the addresses has a fixed priority
- * (manual, "VRRP synchronization group(s)" and "priority").
- */
+/** Resolves the weights of tracked items and drops weighted items that cannot apply. Weights on sync group members would let the members disagree, and the address owner has a fixed priority (keepalived manual, "VRRP synchronization group(s)" and "priority"). */
 final class TrackResolver {
 
     private static final int OWNER_PRIORITY = 255;
@@ -69,7 +65,7 @@ final class TrackResolver {
             obstacle = "the priority 255 never changes";
         } else if (group != null && !group.weightsCount) {
             obstacle =
-                    "the instances of the group '%s' must agree; watch it in the group"
+                    "the instances of the group '%s' must agree; track it in the group"
                             .formatted(group.name.text());
         }
         return tracking(
@@ -105,7 +101,7 @@ final class TrackResolver {
                 tracks.getOrDefault(Kind.PROCESS, List.of()));
     }
 
-    /** With the weight that counts; null when there is no such thing. */
+    /** Returns the reference with its effective weight, or null if the item is not declared. */
     private @Nullable Track resolve(Kind kind, Item item) {
         Weights.Weight weight = new Weights.Weight(0, false);
         if (kind != Kind.INTERFACE) {
@@ -114,7 +110,7 @@ final class TrackResolver {
                 missing(item.name(), kind.declaredBy(), names, diagnostics);
                 return null;
             }
-            // One that was declared wrongly has no weight; its own complaint is enough.
+            // An invalid declaration has no weight, and its error has already been reported.
             weight = defaults.getOrDefault(kind, Map.of()).getOrDefault(item.name().text(), weight);
         }
         Boolean reverse = item.reverse();
@@ -132,7 +128,7 @@ final class TrackResolver {
                 || !item.name().is(ownInterface.text())) {
             return false;
         }
-        warn(item, "the instance watches its own interface anyway", "remove it");
+        warn(item, "the instance always tracks its own interface", "remove it");
         return true;
     }
 
@@ -142,7 +138,7 @@ final class TrackResolver {
                         && group.of(kind).stream()
                                 .anyMatch(other -> other.name().is(item.name().text()));
         if (both) {
-            warn(item, "the group watches it already", "remove it here");
+            warn(item, "the group already tracks it", "remove it here");
         }
         return both;
     }
@@ -153,8 +149,8 @@ final class TrackResolver {
         }
         warn(
                 item,
-                "'%s' has a weight and is not watched: %s".formatted(item.name().text(), obstacle),
-                "write weight 0 if its failure shall be the fault state");
+                "'%s' has a weight and is not tracked: %s".formatted(item.name().text(), obstacle),
+                "write weight 0 if its failure should cause the fault state");
         return true;
     }
 
@@ -162,7 +158,7 @@ final class TrackResolver {
         diagnostics.warning(item.name().position(), item.name().width(), message, advice);
     }
 
-    /** Complains about a name nobody has. */
+    /** Reports a reference to an undeclared name. */
     static void missing(Word at, String what, Collection<String> known, Diagnostics diagnostics) {
         String message = "no %s '%s'".formatted(what, at.text());
         Suggestions.nearest(at.text(), known)

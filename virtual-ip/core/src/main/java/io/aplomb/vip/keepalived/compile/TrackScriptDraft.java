@@ -9,7 +9,7 @@ import io.aplomb.vip.model.TrackScript;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code vrrp_script} as written. */
+/** Parsed {@code vrrp_script} block. */
 final class TrackScriptDraft {
 
     private static final int MAX_RUNS = 10_000;
@@ -56,7 +56,7 @@ final class TrackScriptDraft {
         return registry;
     }
 
-    /** Null when there is no script; that is reported. */
+    /** Builds the model. Returns null, with an error reported, if there is no valid script. */
     @Nullable TrackScript build(@Nullable ScriptUser globalUser, Diagnostics diagnostics) {
         if (script == null && scriptRefused) {
             return null;

@@ -6,13 +6,13 @@ import io.aplomb.base.config.Word;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** {@code use_vmac [NAME] [MAC]} and {@code vmac_xmit_base}. */
+/** Handlers for {@code use_vmac [NAME] [MAC]} and {@code vmac_xmit_base}. */
 final class VirtualMacReader {
 
-    /** The kernel keeps names of 15 octets. */
+    /** The kernel's limit on interface name length. */
     private static final int MAX_NAME_CHARS = 15;
 
-    /** Five octets leave the last one to the virtual router id. */
+    /** Five or six bytes; with five, the VRID supplies the last. */
     private static final Pattern MAC =
             Pattern.compile("[0-9A-Fa-f]{1,2}([:-][0-9A-Fa-f]{1,2}){4,5}");
 

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The blocks {@code virtual_server}, {@code real_server} and {@code virtual_server_group}. */
+/** Parser for the {@code virtual_server}, {@code real_server} and {@code virtual_server_group} blocks. */
 final class VirtualServerDirectives {
 
     private static final long MAX_MARK = 0xFFFF_FFFFL;
 
-    /** keepalived's when the keyword has no number: six minutes. */
+    /** keepalived's default if the keyword has no value: six minutes. */
     private static final long DEFAULT_PERSISTENCE_NS = 360 * Line.SECOND_NS;
 
     private final BlockReader blocks;
@@ -89,7 +89,7 @@ final class VirtualServerDirectives {
         return (int) line.integer("a port", 0, 65_535);
     }
 
-    /** An item of {@code virtual_server_group}. */
+    /** Parses an entry of {@code virtual_server_group}. */
     static void groupItem(Line line, List<Service> into) throws Refusal {
         Word word = line.take("an address, a range or fwmark");
         if (word.is("fwmark")) {
@@ -103,7 +103,7 @@ final class VirtualServerDirectives {
         into.add(new Service.Addresses(ends[0], ends[1], line.hasNext() ? port(line) : 0));
     }
 
-    /** {@code A}, {@code A-LAST}, {@code A-B} or {@code NETWORK/BITS}. */
+    /** Parses {@code A}, {@code A-LAST}, {@code A-B} or {@code NETWORK/BITS}. */
     private static IpAddress[] range(Line line, Word word) throws Refusal {
         String text = word.text();
         if (text.indexOf('/') >= 0) {
@@ -183,7 +183,7 @@ final class VirtualServerDirectives {
 
     private static Forwarding forwarding(Line line) throws Refusal {
         Word word = line.peek();
-        Forwarding forwarding = line.constant(Forwarding.class, "way of forwarding");
+        Forwarding forwarding = line.constant(Forwarding.class, "forwarding method");
         if (forwarding == Forwarding.TUN && line.hasNext() && word != null) {
             line.take("type");
             Word type = line.take("a type of tunnel");
@@ -264,7 +264,7 @@ final class VirtualServerDirectives {
                         .anyMatch(other -> other.address.equals(address) && other.port == port);
         if (twice) {
             throw line.error(
-                    line.keyword(), "real_server %s %d is there twice".formatted(address, port));
+                    line.keyword(), "real_server %s %d is defined twice".formatted(address, port));
         }
         draft.realServers.add(server);
         blocks.read(line, real, server);

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A {@code virtual_server} as written. */
+/** Parsed {@code virtual_server} block. */
 final class VirtualServerDraft {
 
     final Word at;
     final String name;
 
-    /** Where it is reached; null when a group says that. */
+    /** Address or mark of the service, or null if a group defines them. */
     final VirtualServer.@Nullable Service service;
 
     final @Nullable Word groupName;

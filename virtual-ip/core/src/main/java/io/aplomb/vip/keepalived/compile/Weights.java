@@ -4,12 +4,12 @@ import io.aplomb.base.config.Refusal;
 import io.aplomb.base.config.Word;
 import java.util.List;
 
-/** {@code weight N [reverse]} of what can be watched. */
+/** Parser for the {@code weight N [reverse]} setting of tracked items. */
 final class Weights {
 
     private Weights() {}
 
-    /** A weight and whether it counts the other way round. */
+    /** Weight with its {@code reverse} flag. */
     record Weight(int value, boolean reverse) {}
 
     static Weight read(Line line, int most) throws Refusal {

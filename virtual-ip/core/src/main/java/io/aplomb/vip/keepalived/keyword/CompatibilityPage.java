@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Writes {@code docs/compatibility-keepalived.md} from the table. */
+/** Generator of {@code docs/compatibility-keepalived.md} from the keyword table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =
@@ -18,22 +18,22 @@ public final class CompatibilityPage {
             2.2.7. A keyword is
 
             - **honoured**: it does what the manual says;
-            - **obsolete**: it is honoured, with a warning that gives today's form;
-            - **accepted**: it is read, has no effect, and a notice says why that is right;
-            - **refused**: the configuration is refused with the place and what to write instead.
+            - **obsolete**: it is honoured, with a warning that gives the current syntax;
+            - **accepted**: it is parsed but has no effect, and a notice explains why;
+            - **refused**: the configuration is rejected, with the position and an alternative.
 
-            A keyword that is in no row is refused too, with the nearest known one. The language
-            around the keywords is honoured whole: blocks, quotes and escapes, comments, `include`
+            An unlisted keyword is rejected too, and the closest known one is suggested. The syntax
+            around the keywords is fully supported: blocks, quotes and escapes, comments, `include`
             with its variants and checks, `$NAME=` definitions of one and of several lines,
-            `${NAME}`, the predefined `${_PWD}` and its kin, conditions (`@id`, `@^id`), `~SEQ`,
-            `~SEQx` and `~LST`. Where keepalived complains and then goes on with a default value,
-            this program refuses the configuration, because it cannot know what was meant.
+            `${NAME}`, the predefined `${_PWD}` and the like, conditions (`@id`, `@^id`), `~SEQ`,
+            `~SEQx` and `~LST`. Where keepalived logs an error and continues with a default value,
+            Aplomb rejects the configuration, because it cannot know what was intended.
 
             """;
 
     private CompatibilityPage() {}
 
-    /** The page, in Markdown, ended by a newline. */
+    /** Returns the page as Markdown, with a trailing newline. */
     public static String render(KeywordTable table) {
         StringBuilder page = new StringBuilder(HEAD);
         page.append("| | honoured | obsolete | accepted | refused |\n|---|---:|---:|---:|---:|\n");

@@ -2,9 +2,5 @@ package io.aplomb.vip.keepalived.keyword;
 
 import io.aplomb.base.config.Status;
 
-/**
- * One row of the table.
- *
- * @param note why, or what to write instead; empty when there is nothing to say
- */
+/** Row of the keyword table. @param note the reason for the status or an alternative to use; may be empty */
 public record Keyword(Scope scope, String name, Status status, String note) {}

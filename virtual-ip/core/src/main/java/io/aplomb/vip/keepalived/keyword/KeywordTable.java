@@ -15,10 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Every keyword of keepalived.conf(5) of version 2.2.7 and those before it that the program itself
- * still knows, with what this program does with it. Immutable; any thread.
- */
+/** Table of all keywords of keepalived.conf(5) version 2.2.7, including legacy ones that keepalived still accepts, with Aplomb's support for each. Immutable. */
 public final class KeywordTable {
 
     private static final String RESOURCE = "keywords.tsv";
@@ -43,16 +40,12 @@ public final class KeywordTable {
         }
     }
 
-    /** The table this program works by. */
+    /** Returns the built-in table. */
     public static KeywordTable standard() {
         return Standard.TABLE;
     }
 
-    /**
-     * Reads a table.
-     *
-     * @throws IllegalArgumentException for a bad row, with its line number
-     */
+    /** Parses a table. @throws IllegalArgumentException for an invalid row, with its line number */
     static KeywordTable parse(String text) {
         Map<Scope, Map<String, Keyword>> rows = new EnumMap<>(Scope.class);
         List<String> lines = text.lines().toList();
@@ -87,17 +80,17 @@ public final class KeywordTable {
         return keyword;
     }
 
-    /** The keyword of exactly this name. */
+    /** Returns the keyword with exactly this name. */
     public Optional<Keyword> find(Scope scope, String name) {
         return Optional.ofNullable(byScope.getOrDefault(scope, Map.of()).get(name));
     }
 
-    /** The keyword somebody most likely meant. */
+    /** Returns the closest keyword, as a spelling suggestion. */
     public Optional<String> nearest(Scope scope, String name) {
         return Suggestions.nearest(name, byScope.getOrDefault(scope, Map.of()).keySet());
     }
 
-    /** The other scopes that have a keyword: most likely it only stands in the wrong block. */
+    /** Returns the scopes that have this keyword, to diagnose its use in the wrong block. */
     public List<Scope> scopesOf(String name) {
         return byScope.entrySet().stream()
                 .filter(entry -> entry.getValue().containsKey(name))
@@ -105,12 +98,12 @@ public final class KeywordTable {
                 .toList();
     }
 
-    /** The rows of a scope, in the order of the table. */
+    /** Returns the rows of a scope in table order. */
     public List<Keyword> in(Scope scope) {
         return List.copyOf(byScope.getOrDefault(scope, Map.of()).values());
     }
 
-    /** The names the compiler must handle. */
+    /** Returns the keywords for which the compiler must have a handler. */
     public Set<String> effectiveNames(Scope scope) {
         Set<String> names = new TreeSet<>();
         in(scope).stream()
@@ -119,7 +112,6 @@ public final class KeywordTable {
         return names;
     }
 
-    /** All rows. */
     public List<Keyword> all() {
         return byScope.values().stream().flatMap(rows -> rows.values().stream()).toList();
     }

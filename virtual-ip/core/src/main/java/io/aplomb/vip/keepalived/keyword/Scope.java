@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Where a keyword stands. */
+/** Context in which a keyword is valid. */
 public enum Scope {
     TOP("blocks and keywords outside blocks"),
     GLOBAL_DEFS("keywords of global_defs"),
@@ -31,12 +31,12 @@ public enum Scope {
         this.title = title;
     }
 
-    /** What the scope holds, for people. */
+    /** Returns a description for messages and documentation. */
     public String title() {
         return title;
     }
 
-    /** As written in the table. */
+    /** Returns the name used in the keyword table. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,4 +1,4 @@
-/** Every keyword of keepalived.conf, and what this program does with it. */
+/** Table of all keepalived.conf keywords and Aplomb's support for each. */
 @NullMarked
 package io.aplomb.vip.keepalived.keyword;
 

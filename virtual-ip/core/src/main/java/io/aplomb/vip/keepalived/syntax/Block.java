@@ -2,7 +2,7 @@ package io.aplomb.vip.keepalived.syntax;
 
 import java.util.List;
 
-/** What stands between braces. */
+/** Statements enclosed in braces. */
 public record Block(List<Statement> statements) {
 
     public Block {

@@ -11,15 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reads a configuration file and those it includes into a tree. Takes everything that can be read
- * and reports everything that cannot, with the place; never throws for a bad text. Knows no keyword
- * but those that steer the reading itself: {@code include} with its variants and {@code
- * random_seed}.
- */
+/** Parser that reads a configuration file and its includes into a syntax tree. It reports errors with their positions, continues after them and never throws for invalid input. It interprets only the keywords that control parsing: {@code include} with its variants, and {@code random_seed}. */
 public final class ConfigReader {
 
-    /** A file that includes itself never ends. */
+    /** Limit that stops recursive includes. */
     private static final int MAX_INCLUDE_DEPTH = 32;
 
     private final KeepalivedFiles files;
@@ -28,7 +23,7 @@ public final class ConfigReader {
     private final TreeBuilder tree;
     private final List<String> names = new ArrayList<>();
 
-    /** What a definition of several lines has so far; empty outside one. */
+    /** Lines of the multi-line definition being read, or empty outside one. */
     private final List<SourceText> definition = new ArrayList<>();
 
     private ConfigReader(KeepalivedFiles files, LoadOptions options, Diagnostics diagnostics) {
@@ -38,18 +33,14 @@ public final class ConfigReader {
         this.expander = new LineExpander(options, diagnostics, tree::add);
     }
 
-    /**
-     * What was read.
-     *
-     * @param files names in the order they were opened
-     */
+    /** Result of parsing. @param files the file names in the order opened */
     public record Tree(Block root, List<String> files) {
         public Tree {
             files = List.copyOf(files);
         }
     }
 
-    /** Reads the file of that path. */
+    /** Parses the file at the path. */
     public static Tree read(
             String path, KeepalivedFiles files, LoadOptions options, Diagnostics diagnostics) {
         ConfigReader reader = new ConfigReader(files, options, diagnostics);
@@ -83,7 +74,7 @@ public final class ConfigReader {
         expander.enterDirectory(saved);
     }
 
-    /** UTF-8 where it is that, otherwise one character for each octet. */
+    /** Decodes the content as UTF-8, falling back to ISO 8859-1. */
     private static String text(Bytes content) {
         try {
             return StandardCharsets.UTF_8
@@ -95,7 +86,7 @@ public final class ConfigReader {
         }
     }
 
-    /** Gives the include checks for the next line. */
+    /** Processes a line and returns the include checks that apply to the next one. */
     private IncludeChecks readLine(SourceText written, IncludeChecks checks, int depth) {
         SourceText line = written.strip();
         boolean goesOn = line.text().endsWith("\\");
@@ -116,7 +107,7 @@ public final class ConfigReader {
             diagnostics.error(
                     line.position(line.length() - 1),
                     1,
-                    "a line goes on in the next one only inside a definition",
+                    "line continuation is only allowed inside a definition",
                     "write the statement on one line, or define it: $NAME= \\");
             return checks;
         }
@@ -177,7 +168,7 @@ public final class ConfigReader {
         }
     }
 
-    /** Comments begin with {@code #} or {@code !} anywhere outside quotes. */
+    /** Removes a comment, which starts at {@code #} or {@code !} anywhere outside quotes. */
     private static SourceText withoutComment(SourceText line) {
         String text = line.text();
         for (int i = 0; i < text.length(); i++) {

@@ -1,9 +1,6 @@
 package io.aplomb.vip.keepalived.syntax;
 
-/**
- * Escapes in words (keepalived.conf(5), "Quoted strings"): the letters of C, octal, {@code \xXX},
- * {@code \cC}; any other escaped character is itself.
- */
+/** Decoder for escape sequences (keepalived.conf(5), "Quoted strings"): the C escapes, octal, {@code \xXX} and {@code \cC}. Any other escaped character stands for itself. */
 final class Escapes {
 
     private static final String LETTERS = "abEfnrtv";
@@ -30,7 +27,7 @@ final class Escapes {
         return out.toString();
     }
 
-    /** Decodes what stands after a backslash; gives the index of what follows. */
+    /** Decodes the sequence after a backslash and returns the index that follows it. */
     private static int escape(String text, int at, StringBuilder out) {
         char c = text.charAt(at);
         int letter = LETTERS.indexOf(c);

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** File names with {@code * ? [...]} and braces, as glob(3) with GLOB_BRACE finds them. */
+/** Expansion of file name patterns with {@code * ? [...]} and braces, like glob(3) with GLOB_BRACE. */
 final class Globs {
 
-    /** What braces may become: {@code {a,b}{c,d}...} doubles with each. */
+    /** Limit on brace expansion, since {@code {a,b}{c,d}...} grows exponentially. */
     private static final int MAX_ALTERNATIVES = 1_000;
 
     private final KeepalivedFiles files;
@@ -23,7 +23,7 @@ final class Globs {
         return slash < 0 ? "" : slash == 0 ? "/" : path.substring(0, slash);
     }
 
-    /** A path seen from a directory. */
+    /** Resolves a path against a directory. */
     static String resolve(String directory, String path) {
         if (path.startsWith("/") || directory.isEmpty()) {
             return path;
@@ -35,7 +35,7 @@ final class Globs {
         return pattern.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
     }
 
-    /** The paths that match, those of each alternative sorted. */
+    /** Returns the matching paths, sorted within each brace alternative. */
     List<String> matches(String pattern) {
         List<String> found = new ArrayList<>();
         List<String> alternatives = new ArrayList<>();

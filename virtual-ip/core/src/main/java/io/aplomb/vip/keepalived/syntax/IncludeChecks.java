@@ -5,21 +5,13 @@ import io.aplomb.base.config.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is an error when a file is included: {@code include_check} and the variants of {@code
- * include}.
- *
- * @param readable a match that cannot be read
- * @param match no match for a name without wildcards
- * @param wildcardMatch no match for a name with wildcards
- * @param braceMatch no match for a name with braces
- */
+/** Conditions that make an include fail, as set by {@code include_check} and the variants of {@code include}. @param readable a matching file is unreadable @param match a name without wildcards has no match @param wildcardMatch a name with wildcards has no match @param braceMatch a name with braces has no match */
 record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boolean braceMatch) {
 
     static final IncludeChecks NONE = new IncludeChecks(false, false, false, false);
     private static final IncludeChecks ALL = new IncludeChecks(true, true, true, true);
 
-    /** The checks of an include under these; null when the keyword is no include. */
+    /** Returns the checks for an include keyword, or null if the keyword is not an include. */
     @Nullable IncludeChecks forKeyword(String keyword) {
         return switch (keyword) {
             case "include" -> this;
@@ -32,7 +24,7 @@ record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boo
         };
     }
 
-    /** After {@code include_check [[+|-]CHECK ...]}. */
+    /** Returns the checks in effect after {@code include_check [[+|-]CHECK ...]}. */
     IncludeChecks changed(List<Token> tokens, Diagnostics diagnostics) {
         if (tokens.size() == 1) {
             return ALL;
@@ -72,7 +64,7 @@ record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boo
         };
     }
 
-    /** keepalived passes over a missing file unless told otherwise; nobody should have to guess. */
+    /** Reports a missing file even if it is not an error, whereas keepalived skips it silently. */
     void reportMissing(Word at, String pattern, Diagnostics diagnostics) {
         boolean wild = Globs.hasWildcards(pattern);
         boolean error = wild ? wildcardMatch : match;

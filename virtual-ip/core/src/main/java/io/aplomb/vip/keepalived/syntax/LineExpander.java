@@ -8,25 +8,19 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns lines as written into lines that mean something: conditions decided, definitions taken,
- * parameters put in, sequences written out. For one reading, on one thread.
- */
+/** Preprocessor that evaluates conditions, records definitions, substitutes parameters and expands sequences. Handles one configuration. Not thread-safe. */
 final class LineExpander {
 
-    /** A definition that contains itself never ends; no honest one is nested as deep. */
+    /** Nesting limit that stops recursive definitions. */
     private static final int MAX_DEPTH = 64;
 
-    /** Parameters put into one line. */
+    /** Maximum number of parameter substitutions in one line. */
     private static final int MAX_REPLACEMENTS = 1_000;
 
-    /** What a few nested sequences may become; keepalived's largest example has 10^6. */
+    /** Limit on the lines that nested sequences generate. keepalived's largest example has 10^6. */
     private static final int MAX_LINES = 2_000_000;
 
-    /**
-     * Definitions of several lines that use each other double the work at each step: sixty of them
-     * would take longer than anybody waits. So there is a bound on all texts ever put together.
-     */
+    /** Limit on the total expanded text, because multi-line definitions that use each other can grow exponentially. */
     private static final long MAX_CHARACTERS = 5_000_000;
 
     private final Parameters parameters;
@@ -45,7 +39,7 @@ final class LineExpander {
         this.sink = sink;
     }
 
-    /** Where the lines that follow are; empty for the directory of the program. */
+    /** Sets the directory of the following lines; empty for the working directory. */
     void enterDirectory(String path) {
         directory = path;
     }
@@ -54,7 +48,7 @@ final class LineExpander {
         return directory;
     }
 
-    /** Takes a definition of several lines, the first of which begins with {@code $NAME=}. */
+    /** Records a multi-line definition whose first line starts with {@code $NAME=}. */
     void define(List<SourceText> definition) {
         SourceText first = applicable(definition.getFirst());
         if (first == null) {
@@ -69,14 +63,14 @@ final class LineExpander {
         parameters.define(first.text().substring(1, equals), value);
     }
 
-    /** Takes a line without comment and without blanks around it. */
+    /** Expands a line from which comments and surrounding whitespace have been removed. */
     void expand(SourceText line) {
         expand(line, 0);
     }
 
     private void expand(SourceText written, int depth) {
         if (depth > MAX_DEPTH) {
-            report(written, "a definition that contains itself");
+            report(written, "the definition is recursive");
             return;
         }
         SourceText line = written;
@@ -115,19 +109,19 @@ final class LineExpander {
             String value = use.value().isEmpty() ? "" : use.value().getFirst().text();
             line = line.replace(use.from(), use.to(), value);
         }
-        report(written, "a definition that contains itself");
+        report(written, "the definition is recursive");
     }
 
     private boolean isExhausted(SourceText line) {
         characters += line.length();
         if (characters > MAX_CHARACTERS && !exhausted) {
             exhausted = true;
-            report(line, "definitions that grow without end when they are put in");
+            report(line, "expanding the definitions produces too much text");
         }
         return exhausted;
     }
 
-    /** A definition of several lines used in a line: they take its place. */
+    /** Substitutes a multi-line definition into a line. */
     private void putIn(SourceText line, Parameters.Use use, int depth) {
         List<SourceText> body = use.value();
         String before = line.text().substring(0, use.from());
@@ -168,7 +162,7 @@ final class LineExpander {
         }
     }
 
-    /** With the parameters inside the parentheses put in, and only those. */
+    /** Substitutes only the parameters inside a repetition's parentheses. */
     private SourceText withHeadReplaced(SourceText line) {
         SourceText head = line;
         for (int i = 0; i < MAX_REPLACEMENTS; i++) {
@@ -182,10 +176,7 @@ final class LineExpander {
         return head;
     }
 
-    /**
-     * The line without its conditions; null when one of them does not hold. {@code @id} is for that
-     * id alone, {@code @^id} for all others.
-     */
+    /** Returns the line without its conditions, or null if one of them is false. {@code @id} selects that ID and {@code @^id} all others. */
     private @Nullable SourceText applicable(SourceText line) {
         SourceText rest = line;
         while (!rest.isEmpty() && rest.charAt(0) == '@') {
@@ -199,7 +190,7 @@ final class LineExpander {
                 diagnostics.warning(
                         rest.position(0),
                         begin,
-                        "a condition without an id never holds: the line is left out",
+                        "a condition without an id is never true: the line is ignored",
                         "write the id right after the @");
                 return null;
             }
@@ -214,7 +205,7 @@ final class LineExpander {
     private void emit(SourceText line) {
         if (++lines > MAX_LINES) {
             if (lines == MAX_LINES + 1) {
-                report(line, "more than " + MAX_LINES + " lines after definitions are put in");
+                report(line, "more than " + MAX_LINES + " lines after expanding definitions");
             }
             return;
         }
@@ -224,7 +215,7 @@ final class LineExpander {
         sink.accept(line);
     }
 
-    /** The keyword steers this reading; whether its value is right is told by the compiler. */
+    /** Applies {@code random_seed}, which affects expansion. The compiler validates its value. */
     private void seed(String text) {
         if (!text.isEmpty() && text.length() <= 10 && text.chars().allMatch(Character::isDigit)) {
             parameters.seed(Long.parseLong(text));
@@ -236,7 +227,7 @@ final class LineExpander {
         diagnostics.error(word.position(), word.width(), problem);
     }
 
-    /** The index of the equals sign in {@code $NAME=...}; -1 when the text is no definition. */
+    /** Returns the index of the equals sign in {@code $NAME=...}, or -1 if the text is not a definition. */
     private static int definitionEnd(String text) {
         if (!text.startsWith("$")) {
             return -1;
@@ -245,7 +236,7 @@ final class LineExpander {
         return end > 1 && end < text.length() && text.charAt(end) == '=' ? end : -1;
     }
 
-    /** Whether a line, its conditions aside, begins a definition. */
+    /** Returns whether the line starts a definition, ignoring leading conditions. */
     static boolean beginsDefinition(SourceText line) {
         String text = line.text();
         while (text.startsWith("@")) {

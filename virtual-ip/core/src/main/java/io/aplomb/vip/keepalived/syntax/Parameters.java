@@ -6,10 +6,7 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The parameters defined so far ({@code $NAME=VALUE}) and those that are always there. For one
- * reading, on one thread.
- */
+/** Table of user-defined ({@code $NAME=VALUE}) and predefined parameters. Handles one configuration. Not thread-safe. */
 final class Parameters {
 
     private static final int MAX_RANDOM = 32_767;
@@ -18,11 +15,7 @@ final class Parameters {
     private final String configId;
     private Random random;
 
-    /**
-     * A parameter used in a line, from the dollar to before {@code to}.
-     *
-     * @param value one line, or several for a definition of several lines
-     */
+    /** Parameter reference in a line, from the dollar sign up to {@code to} (exclusive). @param value the lines of its definition */
     record Use(int from, int to, List<SourceText> value) {}
 
     Parameters(String configId, long randomSeed) {
@@ -38,7 +31,7 @@ final class Parameters {
         return values.get(name);
     }
 
-    /** Takes back what a sequence defined for one turn. */
+    /** Restores the value that a repetition temporarily replaced. */
     void restore(String name, @Nullable List<SourceText> value) {
         if (value == null) {
             values.remove(name);
@@ -51,12 +44,7 @@ final class Parameters {
         random = new Random(seed);
     }
 
-    /**
-     * The first use of a defined parameter in a line: <code>${NAME}</code> anywhere, {@code $NAME}
-     * only in front of a blank or the end. Null when there is none.
-     *
-     * @param directory of the file the line is in
-     */
+    /** Returns the first reference to a defined parameter, or null. <code>${NAME}</code> is recognized anywhere, {@code $NAME} only before whitespace or the end of the line. @param directory the directory of the file that contains the line */
     @Nullable Use firstUse(SourceText line, String directory) {
         String text = line.text();
         for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', dollar + 1)) {
@@ -94,7 +82,7 @@ final class Parameters {
         };
     }
 
-    /** {@code [ MIN [MAX]]} after {@code _RANDOM}; null when it is anything else. */
+    /** Returns a random number for the {@code [ MIN [MAX]]} after {@code _RANDOM}, or null if that is invalid. */
     private @Nullable String random(String limits) {
         String[] words = limits.strip().split("\\s+");
         try {
@@ -107,7 +95,7 @@ final class Parameters {
         }
     }
 
-    /** Where a name that begins at an index ends; the index itself when none does. */
+    /** Returns the end of the name that starts at the index, or the index itself if there is none. */
     static int endOfName(String text, int begin) {
         int end = begin;
         while (end < text.length() && isNamePart(text.charAt(end), end > begin)) {

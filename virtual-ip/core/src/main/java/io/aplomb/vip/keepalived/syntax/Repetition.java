@@ -5,20 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} and {@code ~LST(var, value, ...)}: the
- * rest of the line, once for each turn.
- *
- * @param names the parameters set
- * @param turns the values of all parameters for each turn
- * @param end where the rest of the line begins
- */
+/** Parsed {@code ~SEQ(var, start, step, end)}, {@code ~SEQx(...)} or {@code ~LST(var, value, ...)}, which repeats the rest of the line. @param names the parameters that it sets @param turns their values for each iteration @param end the index at which the rest of the line starts */
 record Repetition(List<String> names, List<List<String>> turns, int end) {
 
-    /** More turns are a mistake; keepalived's own example has 254 in each of three. */
+    /** More iterations indicate an error. keepalived's example nests three sequences of 254. */
     private static final int MAX_TURNS = 65_536;
 
-    /** Something in the parentheses is wrong. */
+    /** Thrown if the arguments are invalid. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -31,7 +24,7 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
         }
     }
 
-    /** Whether the text begins one. */
+    /** Returns whether the text starts with a repetition. */
     static boolean begins(String text) {
         return text.startsWith("~SEQ") || text.startsWith("~LST");
     }
@@ -58,7 +51,7 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
         long start = arguments.size() > 2 ? number(arguments.get(1)) : last < 0 ? -1 : 1;
         long step = arguments.size() > 3 ? number(arguments.get(2)) : start <= last ? 1 : -1;
         if (step == 0 || Math.abs(last - start) / Math.abs(step) >= MAX_TURNS) {
-            throw new Malformed("a sequence of more than " + MAX_TURNS + " turns");
+            throw new Malformed("a sequence of more than " + MAX_TURNS + " iterations");
         }
         List<List<String>> turns = new ArrayList<>();
         for (long i = start; step > 0 ? i <= last : i >= last; i += step) {
@@ -88,14 +81,14 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
         return new Repetition(List.copyOf(names), turns, end);
     }
 
-    /** The items of {@code {a, b}}, or the text itself. */
+    /** Returns the items of {@code {a, b}}, or the text itself if it has no braces. */
     private static List<String> group(String text) throws Malformed {
         return text.startsWith("{") && text.endsWith("}")
                 ? split(text.substring(1, text.length() - 1))
                 : List.of(text);
     }
 
-    /** Cuts at commas outside braces. */
+    /** Splits at commas outside braces. */
     private static List<String> split(String text) throws Malformed {
         List<String> parts = new ArrayList<>();
         int depth = 0;
@@ -109,7 +102,7 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
             }
         }
         if (depth != 0) {
-            throw new Malformed("braces that do not match in '%s'".formatted(text));
+            throw new Malformed("unbalanced braces in '%s'".formatted(text));
         }
         return parts;
     }
@@ -135,7 +128,7 @@ record Repetition(List<String> names, List<List<String>> turns, int end) {
         return value;
     }
 
-    /** Without leading zeros, which would mean octal to {@link Integer#decode}. */
+    /** Removes leading zeros, which {@link Integer#decode} would interpret as octal. */
     private static String decimal(String digits) {
         return digits.replaceFirst("^(-?)0+(?=[0-9])", "$1");
     }

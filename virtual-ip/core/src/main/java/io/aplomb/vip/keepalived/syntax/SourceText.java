@@ -4,10 +4,7 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.Word;
 import java.util.Arrays;
 
-/**
- * A line, or a part of one, that remembers where each of its characters was written. Characters put
- * in for a parameter count as written where the parameter's name stands. Immutable.
- */
+/** Immutable line or part of a line that tracks the source column of each character. Substituted text has the position of the parameter reference. */
 final class SourceText {
 
     private final String file;
@@ -50,7 +47,7 @@ final class SourceText {
         return text.isEmpty();
     }
 
-    /** The part from an index to before another. */
+    /** Returns the text between two indexes, excluding the second. */
     SourceText part(int from, int to) {
         return new SourceText(
                 file, line, text.substring(from, to), Arrays.copyOfRange(columns, from, to + 1));
@@ -60,7 +57,7 @@ final class SourceText {
         return part(from, text.length());
     }
 
-    /** Without blanks at both ends. */
+    /** Removes leading and trailing whitespace. */
     SourceText strip() {
         int from = 0;
         int to = text.length();
@@ -73,7 +70,7 @@ final class SourceText {
         return part(from, to);
     }
 
-    /** With the characters of a range replaced. */
+    /** Returns a copy with a range replaced. */
     SourceText replace(int from, int to, String value) {
         int[] changed = new int[columns.length - (to - from) + value.length()];
         System.arraycopy(columns, 0, changed, 0, from);
@@ -83,12 +80,12 @@ final class SourceText {
                 file, line, text.substring(0, from) + value + text.substring(to), changed);
     }
 
-    /** This text and another after it, which may be of another line. */
+    /** Returns a copy with text appended. */
     SourceText followedBy(String more) {
         return replace(text.length(), text.length(), more);
     }
 
-    /** This text with another in front of it. */
+    /** Returns a copy with text prepended. */
     SourceText precededBy(String before) {
         return replace(0, 0, before);
     }
@@ -97,12 +94,12 @@ final class SourceText {
         return new SourcePosition(file, line, columns[index]);
     }
 
-    /** How many columns a range takes as written, at least 1. */
+    /** Returns the width of a range in source columns, at least 1. */
     int width(int from, int to) {
         return Math.max(1, columns[to] - columns[from]);
     }
 
-    /** The whole as one word. */
+    /** Returns the whole text as one token. */
     Word asWord() {
         return new Word(text, false, position(0), width(0, text.length()));
     }

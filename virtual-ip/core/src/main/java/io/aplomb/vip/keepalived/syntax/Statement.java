@@ -16,10 +16,10 @@ public record Statement(List<Term> terms, @Nullable Block block) {
 
     public Statement {
         terms = List.copyOf(terms);
-        Check.argument(!terms.isEmpty(), "a statement has a keyword");
+        Check.argument(!terms.isEmpty(), "a statement requires a keyword");
     }
 
-    /** The first word. */
+    /** Returns the first token. */
     public Word keyword() {
         return terms.getFirst().word();
     }

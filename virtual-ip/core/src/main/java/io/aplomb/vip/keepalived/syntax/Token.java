@@ -2,12 +2,12 @@ package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.SourcePosition;
 
-/** A piece of a line. */
+/** Lexical token of a line. */
 sealed interface Token {
 
     SourcePosition position();
 
-    /** A word. */
+    /** Keyword or argument. */
     record Text(Term term) implements Token {
         @Override
         public SourcePosition position() {
@@ -15,9 +15,9 @@ sealed interface Token {
         }
     }
 
-    /** The brace that begins a block. */
+    /** Opening brace. */
     record Open(SourcePosition position) implements Token {}
 
-    /** The brace that ends a block. */
+    /** Closing brace. */
     record Close(SourcePosition position) implements Token {}
 }

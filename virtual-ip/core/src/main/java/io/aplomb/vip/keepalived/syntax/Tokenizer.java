@@ -5,10 +5,7 @@ import io.aplomb.base.config.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Cuts a line, free of comments and parameters, into words and braces. Braces divide words even
- * without blanks around them; quotes may begin inside a word.
- */
+/** Tokenizer for a line from which comments and parameters have been removed. Braces separate tokens even without whitespace, and quotes may start inside a token. */
 final class Tokenizer {
 
     private final SourceText line;
@@ -54,7 +51,7 @@ final class Tokenizer {
                     diagnostics.error(
                             line.position(at),
                             1,
-                            "quote without its end on this line",
+                            "unterminated quote",
                             "end the text with " + c);
                     end = line.length();
                 }
@@ -76,7 +73,7 @@ final class Tokenizer {
         return to;
     }
 
-    /** A parameter nobody defined: outside quotes its braces would be taken for a block. */
+    /** Reports an undefined parameter, whose braces would otherwise be parsed as a block. */
     private int undefined(int from, StringBuilder plain) {
         int close = line.text().indexOf('}', from);
         int to = close < 0 ? line.length() : close + 1;
@@ -85,7 +82,8 @@ final class Tokenizer {
                 line.position(from),
                 line.width(from, to),
                 "no parameter %s is defined here".formatted(reference),
-                "define it above with $NAME=VALUE, or put the text in quotes if it is meant so");
+                "define it above with $NAME=VALUE, or put the text in quotes if it is"
+ + " meant literally");
         plain.append(reference);
         return to;
     }
@@ -94,7 +92,7 @@ final class Tokenizer {
         return SourceText.isBlank(c) || c == '{' || c == '}';
     }
 
-    /** Where the quote that begins at an index ends; -1 when it does not. */
+    /** Returns the index of the closing quote for the one at {@code from}, or -1 if there is none. */
     static int endOfQuote(String text, int from) {
         char quote = text.charAt(from);
         for (int i = from + 1; i < text.length(); i++) {

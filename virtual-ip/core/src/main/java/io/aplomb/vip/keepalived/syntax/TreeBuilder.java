@@ -7,22 +7,19 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Puts statements into blocks. A block belongs to the statement in front of its brace, on the same
- * line or one before.
- */
+/** Builder that nests statements into blocks. A block belongs to the statement before its opening brace, on the same or the preceding line. */
 final class TreeBuilder {
 
-    /** The grammar has five levels. */
+    /** Nesting limit. The grammar needs only five levels. */
     private static final int MAX_DEPTH = 32;
 
     private final Diagnostics diagnostics;
     private final Deque<Open> open = new ArrayDeque<>();
 
-    /** The words of the statement being read. */
+    /** Tokens of the current statement. */
     private List<Term> terms = new ArrayList<>();
 
-    /** A block whose end was not seen yet. */
+    /** Block whose closing brace has not been read yet. */
     private record Open(SourcePosition position, List<Term> head, List<Statement> statements) {}
 
     TreeBuilder(Diagnostics diagnostics) {
@@ -30,7 +27,7 @@ final class TreeBuilder {
         open.push(new Open(new SourcePosition("", 0, 0), List.of(), new ArrayList<>()));
     }
 
-    /** Takes a line after expansion. */
+    /** Adds an expanded line. */
     void add(SourceText line) {
         List<Token> tokens = Tokenizer.tokens(line, diagnostics);
         if (!tokens.isEmpty() && !(tokens.getFirst() instanceof Token.Open)) {
@@ -59,7 +56,7 @@ final class TreeBuilder {
     private void close(SourcePosition position) {
         endStatement();
         if (open.size() == 1) {
-            diagnostics.error(position, 1, "a closing brace without its opening one", "remove it");
+            diagnostics.error(position, 1, "unmatched closing brace", "remove it");
             return;
         }
         closeInnermost();
@@ -67,7 +64,7 @@ final class TreeBuilder {
 
     private void closeInnermost() {
         Open block = open.pop();
-        // Past the bound, blocks are dropped: a reader that descends into them must not be hurt.
+        // Drop blocks beyond the limit, so that recursive traversal cannot overflow the stack.
         if (!block.head().isEmpty() && open.size() <= MAX_DEPTH) {
             open.element()
                     .statements()
@@ -82,12 +79,12 @@ final class TreeBuilder {
         }
     }
 
-    /** The tree; blocks still open are reported and end here. */
+    /** Returns the tree, reporting and closing any unclosed blocks. */
     Block finish() {
         endStatement();
         while (open.size() > 1) {
             diagnostics.error(
-                    open.element().position(), 1, "a block without its end", "add a line with }");
+                    open.element().position(), 1, "unclosed block", "add a line with }");
             closeInnermost();
         }
         return new Block(open.element().statements());

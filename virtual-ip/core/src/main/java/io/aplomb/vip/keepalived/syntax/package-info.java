@@ -1,4 +1,4 @@
-/** From files to a tree of statements: includes, definitions, conditions, words, blocks. */
+/** Preprocessor and parser that turn files into a tree of statements, handling includes, definitions, conditions, quoting and blocks. */
 @NullMarked
 package io.aplomb.vip.keepalived.syntax;
 

@@ -5,15 +5,7 @@ import io.aplomb.vip.model.VirtualServer.Persistence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the packet filter does with new connections of one service. Packets of a connection go where
- * its first one went, and answers get the service's address back; the kernel's connection tracking
- * does that.
- *
- * @param destinations by slot; a client bound to one of them stays, a new one is given to those of
- *     the picker only
- * @param persistence null for none
- */
+/** Plan for distributing the new connections of one service with nftables. The kernel's connection tracking sends later packets to the same destination and restores the service address in replies. @param destinations by slot; persistent clients keep any of these, while new clients only get those in the picker @param persistence null for none */
 public record Balancer(
         Match match,
         Picker picker,
@@ -24,27 +16,23 @@ public record Balancer(
         destinations = List.copyOf(destinations);
     }
 
-    /**
-     * Where connections go.
-     *
-     * @param port 0 to keep the client's
-     */
+    /** Server to which connections are forwarded. @param port 0 to keep the original destination port */
     public record Destination(int slot, IpAddress address, int port) {}
 
-    /** How a new connection finds its slot. */
+    /** Method of selecting the slot for a new connection. */
     public sealed interface Picker {
 
-        /** No server is left: connections are refused. */
+        /** No server is available, so connections are refused. */
         record Nobody() implements Picker {}
 
-        /** One after the other, from the begin again after the last. */
+        /** Cycles through the slots in order. */
         record Turns(List<Integer> slots) implements Picker {
             public Turns {
                 slots = List.copyOf(slots);
             }
         }
 
-        /** By chance, a share each; {@code shares} are of the same length as {@code slots}. */
+        /** Selects a slot at random, weighted by the entry of {@code shares} at the same index. */
         record Chance(List<Integer> slots, List<Integer> shares) implements Picker {
             public Chance {
                 slots = List.copyOf(slots);
@@ -56,7 +44,7 @@ public record Balancer(
             }
         }
 
-        /** By a hash of the packet: the slot stands in the bucket of the hash. */
+        /** Selects the slot stored in the bucket to which the packet hashes. */
         record Hashed(HashKey key, List<Integer> buckets) implements Picker {
             public Hashed {
                 buckets = List.copyOf(buckets);
@@ -64,7 +52,7 @@ public record Balancer(
         }
     }
 
-    /** What is hashed. */
+    /** Packet fields that are hashed. */
     public enum HashKey {
         SOURCE,
         SOURCE_AND_PORT,

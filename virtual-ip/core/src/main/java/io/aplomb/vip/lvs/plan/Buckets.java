@@ -3,16 +3,10 @@ package io.aplomb.vip.lvs.plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Tables that lead from a number to a slot.
- *
- * <p>{@link #turns} is the sequence of IPVS's wrr: weights 4, 3, 2 give AABABCABC. {@link #hashed}
- * gives every server its share of buckets as if all were alive, then those of dead ones to the
- * living: a server that dies or comes back moves only its own clients.
- */
+/** Builder of the tables that map a counter or hash value to a server slot. <p>{@link #turns} produces the sequence of IPVS's wrr: weights 4, 3, 2 give AABABCABC. {@link #hashed} first distributes the buckets as if all servers were alive, then reassigns those of dead servers, so that a failure or recovery moves only that server's clients. */
 final class Buckets {
 
-    /** As many as IPVS's sh has. */
+    /** Default table size, the same as in IPVS's sh scheduler. */
     private static final int USUAL_SIZE = 256;
 
     private static final int LARGEST_SIZE = 65_536;
@@ -20,7 +14,7 @@ final class Buckets {
 
     private Buckets() {}
 
-    /** Slots and their weights, all above 0. */
+    /** Slot with a positive weight. */
     record Weighted(int slot, int weight) {}
 
     static int divisor(List<Weighted> servers) {
@@ -35,7 +29,7 @@ final class Buckets {
         return b == 0 ? a : gcd(b, a % b);
     }
 
-    /** As long as the weights' sum over their divisor. */
+    /** Returns the weighted round-robin sequence, whose length is the sum of the weights divided by their GCD. */
     static List<Integer> turns(List<Weighted> servers) {
         int divisor = divisor(servers);
         int largest = servers.stream().mapToInt(Weighted::weight).max().orElse(0);
@@ -50,12 +44,7 @@ final class Buckets {
         return turns;
     }
 
-    /**
-     * Buckets for a hash.
-     *
-     * @param all everybody who may ever be there
-     * @param live who is there now, not empty
-     */
+    /** Returns the slot for each hash bucket. @param all all configured servers @param live the servers that are currently alive; not empty */
     static List<Integer> hashed(List<Weighted> all, List<Weighted> live) {
         List<Integer> buckets = shares(all, size(all.size()));
         List<Integer> alive = live.stream().map(Weighted::slot).toList();
@@ -79,14 +68,14 @@ final class Buckets {
         return size;
     }
 
-    /** Each slot as often as its weight demands, as near as whole numbers allow. */
+    /** Returns a list of the given size in which each slot occurs in proportion to its weight. */
     private static List<Integer> shares(List<Weighted> servers, int size) {
         long total = servers.stream().mapToLong(Weighted::weight).sum();
         List<Integer> shares = new ArrayList<>(size);
         long before = 0;
         for (Weighted server : servers) {
             before += server.weight();
-            // Rounding the running sum keeps every share within one of the exact one.
+            // Rounding the cumulative sum keeps every share within one of its exact value.
             long until = Math.floorDiv(before * size * 2 + total, total * 2);
             while (shares.size() < until) {
                 shares.add(server.slot());

@@ -8,35 +8,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Who serves a virtual server. */
+/** Result of selecting the implementation for a virtual server. */
 public sealed interface Choice {
 
-    /** A part of the kernel. */
+    /** A kernel engine serves it. */
     record Kernel(Engine engine) implements Choice {}
 
-    /** The TCP proxy, because that was asked for and the kernel cannot. */
+    /** The TCP proxy serves it, because the kernel cannot and the fallback is enabled. */
     record Proxy() implements Choice {}
 
-    /** Nobody; the reasons, at least one. */
+    /** It cannot be served, for at least one reason. */
     record Refused(List<Refusal> refusals) implements Choice {
         public Refused {
             refusals = List.copyOf(refusals);
         }
     }
 
-    /** When the kernel cannot serve a virtual server. */
+    /** Policy for a virtual server that the kernel cannot serve. */
     enum Fallback {
         /** Do not start. */
         REFUSE,
-        /** The TCP proxy serves it: other addresses in the servers' logs, nothing for UDP. */
+        /** Use the TCP proxy. Real servers then see other source addresses, and UDP is not supported. */
         PROXY
     }
 
-    /**
-     * Chooses: IPVS where the kernel has it, for it honours everything; else nftables.
-     *
-     * @param engines what this kernel has
-     */
+    /** Selects IPVS if available, because it supports all options, and otherwise nftables. @param engines the engines that this kernel has */
     static Choice of(VirtualServer server, Set<Engine> engines, Fallback fallback) {
         List<Refusal> refusals = new ArrayList<>(twice(server));
         if (engines.contains(Engine.IPVS)) {
@@ -73,7 +69,7 @@ public sealed interface Choice {
                 refusal.remedy() + ", or start with --lvs-fallback proxy");
     }
 
-    /** Whether it is TCP on certain addresses and a certain port. */
+    /** Returns whether all services are TCP with a single address and a fixed port. */
     private static boolean proxyCan(VirtualServer server) {
         return server.protocol() == Protocol.TCP
                 && server.services().stream()
@@ -95,7 +91,7 @@ public sealed interface Choice {
                         new Refusal(
                                 server.position(),
                                 "virtual_server_group",
-                                match.name() + " is there twice",
+                                match.name() + " is listed twice",
                                 "remove one"));
             }
         }

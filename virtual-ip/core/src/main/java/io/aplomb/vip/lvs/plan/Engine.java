@@ -1,9 +1,9 @@
 package io.aplomb.vip.lvs.plan;
 
-/** What may move the packets of a virtual server. */
+/** Kernel facility that forwards the packets of a virtual server. */
 public enum Engine {
-    /** The kernel's own balancer; honours everything. */
+    /** The kernel's load balancer, which supports all options. */
     IPVS,
-    /** The kernel's packet filter; every kernel has it, but it counts no connections. */
+    /** The kernel's packet filter, which is more widely available but cannot count connections per server. */
     NFTABLES
 }

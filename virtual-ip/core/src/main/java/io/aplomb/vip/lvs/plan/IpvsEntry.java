@@ -7,12 +7,7 @@ import io.aplomb.vip.model.VirtualServer.SchedulerFlags;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A service in IPVS's table with its real servers.
- *
- * @param match one address, or a mark
- * @param targets with the port IPVS is told
- */
+/** IPVS service with its real servers. @param match a single address or a firewall mark @param targets the real servers, with the ports to configure in IPVS */
 public record IpvsEntry(
         Match match,
         Scheduler scheduler,

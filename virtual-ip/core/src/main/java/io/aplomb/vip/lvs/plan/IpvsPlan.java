@@ -8,15 +8,15 @@ import io.aplomb.vip.model.VirtualServer.Forwarding;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What IPVS does for a virtual server: everything, an entry an address. */
+/** Translation of a virtual server into IPVS services, one per address or mark. */
 public final class IpvsPlan {
 
-    /** Entries of one range: each is a service of its own in the kernel. */
+    /** Maximum number of addresses in a range, since each becomes a separate IPVS service. */
     private static final int LARGEST_RANGE = 65_536;
 
     private IpvsPlan() {}
 
-    /** What of the virtual server IPVS cannot do; empty when it can do all. */
+    /** Returns the settings of the virtual server that IPVS does not support, if any. */
     public static List<Refusal> refusals(VirtualServer server) {
         List<Refusal> refusals = new ArrayList<>();
         for (Match match : Matches.of(server)) {
@@ -27,7 +27,7 @@ public final class IpvsPlan {
                                 "virtual_server_group",
                                 "IPVS needs a service for each address of %s-%s"
                                         .formatted(range.first(), range.last()),
-                                "mark the packets in the packet filter and write fwmark"));
+                                "mark the packets in the packet filter and use fwmark"));
             }
         }
         return refusals;
@@ -41,7 +41,7 @@ public final class IpvsPlan {
         return size <= 0 ? Long.MAX_VALUE : size;
     }
 
-    /** An entry for each address and mark. */
+    /** Returns one entry per address and per mark. */
     public static List<IpvsEntry> entries(VirtualServer server, Pool pool) {
         List<IpvsEntry> entries = new ArrayList<>();
         for (Match match : Matches.of(server)) {
@@ -75,10 +75,7 @@ public final class IpvsPlan {
                 pool.targets().stream().map(target -> withPort(target, match)).toList());
     }
 
-    /**
-     * A server without a port has the service's. With marks only NAT can change ports; keepalived
-     * tells IPVS port 0 then.
-     */
+    /** Resolves a server's port, which defaults to the service's. With firewall marks only NAT can change the port; for other methods keepalived passes port 0. */
     private static Target withPort(Target target, Match match) {
         int port =
                 switch (match) {

@@ -4,19 +4,15 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.vip.model.VirtualServer.Protocol;
 import java.util.Locale;
 
-/** Which packets a balancer takes: those to this machine that match. */
+/** Selector for the incoming packets that belong to a service. */
 public sealed interface Match {
 
     boolean v6();
 
-    /** A name for tables and messages, unique among matches; letters that nft(8) reads. */
+    /** Returns a unique name for nftables objects and messages, made of characters that nft(8) accepts. */
     String name();
 
-    /**
-     * Addresses that follow each other, both ends included.
-     *
-     * @param port 0 for all
-     */
+    /** Inclusive range of addresses. @param port 0 for all ports */
     record Addresses(Protocol protocol, IpAddress first, IpAddress last, int port)
             implements Match {
 
@@ -40,7 +36,7 @@ public sealed interface Match {
         }
     }
 
-    /** Packets with a mark. */
+    /** Packets with a firewall mark. */
     record Mark(long mark, boolean v6) implements Match {
         @Override
         public String name() {
@@ -48,7 +44,7 @@ public sealed interface Match {
         }
     }
 
-    /** The number of a protocol in a packet's head. */
+    /** Returns the IP protocol number. */
     static int number(Protocol protocol) {
         return switch (protocol) {
             case TCP -> 6;

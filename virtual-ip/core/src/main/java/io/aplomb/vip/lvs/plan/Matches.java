@@ -5,7 +5,7 @@ import io.aplomb.vip.model.VirtualServer.Service;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the services of a virtual server match. */
+/** Conversion of a virtual server's services to packet selectors. */
 final class Matches {
 
     private Matches() {}

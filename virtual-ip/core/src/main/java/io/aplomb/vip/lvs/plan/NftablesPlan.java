@@ -16,18 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What nftables does for a virtual server: NAT with rr, wrr, sh, dh. It counts no connections, so
- * lc and its kin are beyond it; and it sends no packet on unchanged, so DR and TUN are.
- */
+/** Translation of a virtual server into nftables balancers, supporting NAT with rr, wrr, sh and dh. lc and related schedulers are unsupported because nftables does not count connections; DR and TUN are unsupported because they forward packets unmodified. */
 public final class NftablesPlan {
 
-    /** A longer sequence of wrr is drawn by chance instead: a table of turns has its price. */
+    /** Maximum length of a wrr sequence. Longer ones are replaced by weighted random selection to limit the table size. */
     private static final int LONGEST_SEQUENCE = 4096;
 
     private NftablesPlan() {}
 
-    /** What of the virtual server nftables cannot do; empty when it can do all. */
+    /** Returns the settings of the virtual server that nftables does not support, if any. */
     public static List<Refusal> refusals(VirtualServer server) {
         List<Refusal> refusals = new ArrayList<>();
         switch (server.scheduler()) {
@@ -88,7 +85,7 @@ public final class NftablesPlan {
         return scheduler.name().toLowerCase(Locale.ROOT);
     }
 
-    /** A balancer for each service. */
+    /** Returns one balancer per service. */
     public static List<Balancer> balancers(VirtualServer server, Pool pool) {
         Picker picker = picker(server, pool);
         List<Balancer> balancers = new ArrayList<>();
@@ -127,7 +124,7 @@ public final class NftablesPlan {
                             buckets(server, live, false));
             case DH -> new Picker.Hashed(HashKey.DESTINATION, buckets(server, live, true));
             case LC, WLC, LBLC, LBLCR, SED, NQ ->
-                    throw new IllegalArgumentException("nftables has no " + server.scheduler());
+                    throw new IllegalArgumentException("nftables does not support " + server.scheduler());
         };
     }
 
@@ -142,7 +139,7 @@ public final class NftablesPlan {
                 live.stream().map(server -> server.weight() / divisor).toList());
     }
 
-    /** IPVS's dh knows no weights. */
+    /** Returns the hash buckets. {@code equalWeights} is for dh, which ignores weights in IPVS. */
     private static List<Integer> buckets(VirtualServer server, List<Weighted> live, boolean alike) {
         List<Weighted> all = new ArrayList<>();
         for (int i = 0; i < server.realServers().size(); i++) {

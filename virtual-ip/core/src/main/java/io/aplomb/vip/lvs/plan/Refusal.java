@@ -2,15 +2,10 @@ package io.aplomb.vip.lvs.plan;
 
 import io.aplomb.base.SourcePosition;
 
-/**
- * Why a virtual server cannot be served.
- *
- * @param directive what asks for it, as in the configuration
- * @param remedy what to do instead
- */
+/** Setting that prevents a virtual server from being served. @param directive the setting as written in the configuration @param remedy the suggested alternative */
 public record Refusal(SourcePosition position, String directive, String reason, String remedy) {
 
-    /** As one line, with its place. */
+    /** Returns a one-line error message with the source position. */
     public String text() {
         return "%s: error: %s: %s; %s".formatted(position, directive, reason, remedy);
     }

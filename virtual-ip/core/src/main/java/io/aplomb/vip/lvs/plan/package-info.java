@@ -1,4 +1,4 @@
-/** What the kernel is to do for a virtual server, or why it cannot. All pure. */
+/** Pure functions that translate a virtual server into IPVS or nftables configuration, or explain why that is impossible. */
 @NullMarked
 package io.aplomb.vip.lvs.plan;
 

@@ -3,7 +3,7 @@ package io.aplomb.vip.lvs.pool;
 import io.aplomb.vip.model.Checker;
 
 /**
- * One check of one real server, from result to result. It is up or down; from up to down only after
+ * State machine for one check of one real server. It goes from up to down only after
  * all retries have failed, from down to up at the first success.
  *
  * <pre>
@@ -15,7 +15,7 @@ import io.aplomb.vip.model.Checker;
  *             +---------------------------- success -----------------------+
  * </pre>
  *
- * With {@code alpha} it starts down. For one thread.
+ * With {@code alpha} it starts down. Not thread-safe.
  */
 public final class CheckState {
 
@@ -28,21 +28,14 @@ public final class CheckState {
         this.up = !timing.alpha();
     }
 
-    /** Whether it counts as up. */
     public boolean isUp() {
         return up;
     }
 
-    /**
-     * What a result leads to.
-     *
-     * @param changed whether it went from up to down or back
-     * @param retrying whether the next check is a retry
-     * @param waitNs nanoseconds until the next check
-     */
+    /** Outcome of recording a check result. @param changed whether the state changed between up and down @param retrying whether the next check is a retry @param waitNs delay until the next check */
     public record Step(boolean changed, boolean retrying, long waitNs) {}
 
-    /** Takes a result. */
+    /** Records a check result. */
     public Step report(boolean success) {
         if (success) {
             boolean changed = !up;

@@ -1,24 +1,20 @@
 package io.aplomb.vip.lvs.pool;
 
-/** What the shell does after an event, in the order given. */
+/** Action that the caller must perform after an event, in the order returned. */
 public sealed interface PoolEffect {
 
-    /** The kernel's tables must follow {@link VirtualServerState#pool}. */
+    /** The kernel's tables must be updated to match {@link VirtualServerState#pool}. */
     record PoolChanged() implements PoolEffect {}
 
-    /** A real server counts as alive; scripts are told. */
+    /** A real server went up, and its notify script must run. */
     record ServerUp(int server) implements PoolEffect {}
 
-    /** A real server counts as dead; scripts are told. */
+    /** A real server went down, and its notify script must run. */
     record ServerDown(int server) implements PoolEffect {}
 
-    /**
-     * There are enough real servers now.
-     *
-     * @param weight sum of weights of live ones
-     */
+    /** The quorum was gained. @param weight total weight of the live real servers */
     record QuorumGained(long weight) implements PoolEffect {}
 
-    /** There are no longer enough. */
+    /** The quorum was lost. */
     record QuorumLost(long weight) implements PoolEffect {}
 }

@@ -8,21 +8,7 @@ import io.aplomb.vip.model.VirtualServer.SorryServer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The real servers of a virtual server and its quorum, as keepalived keeps them.
- *
- * <ol>
- *   <li>A real server is alive while all its checks are up.
- *   <li>The quorum is gained at {@code quorum + hysteresis} of weight of live servers, and lost
- *       below {@code quorum - hysteresis}, or without any.
- *   <li>Without a quorum the sorry server, if there is one, takes the place of all. Without a sorry
- *       server the quorum only tells scripts.
- *   <li>A server that leaves stays in the tables with weight 0 if it has {@code
- *       inhibit_on_failure}; likewise the sorry server.
- * </ol>
- *
- * For one thread.
- */
+/** State of a virtual server's real servers and quorum, following keepalived's rules. <ol> <li>A real server is alive while all its checks are up. <li>The quorum is gained when the total weight of live servers reaches {@code quorum + hysteresis}, and lost when it falls below {@code quorum - hysteresis} or to zero. <li>Without quorum, the sorry server replaces all real servers. If there is no sorry server, the quorum only triggers scripts. <li>With {@code inhibit_on_failure}, a removed server stays in the tables with weight 0. The sorry server has a similar option. </ol> <p>Not thread-safe. */
 public final class VirtualServerState {
 
     private static final int MAX_WEIGHT = 65_535;
@@ -31,7 +17,7 @@ public final class VirtualServerState {
     private final List<Member> members = new ArrayList<>();
     private boolean quorum;
 
-    /** A real server. */
+    /** State of one real server. */
     private static final class Member {
         private final RealServer config;
         private final boolean[] up;
@@ -77,21 +63,17 @@ public final class VirtualServerState {
         return quorum;
     }
 
-    /** Whether that real server is alive. */
+    /** Returns whether the real server with this index is alive. */
     public boolean isAlive(int server) {
         return members.get(server).isAlive();
     }
 
-    /** The weight it has now, whether alive or not. */
+    /** Returns the current weight of a real server, even if it is down. */
     public int weight(int server) {
         return members.get(server).weight();
     }
 
-    /**
-     * Begins.
-     *
-     * @param tellServers {@code rs_init_notifies}: scripts are told of servers that are alive
-     */
+    /** Returns the initial effects. @param tellServers {@code rs_init_notifies}: run the notify scripts for each real server's initial state */
     public List<PoolEffect> start(boolean tellServers) {
         List<PoolEffect> effects = new ArrayList<>();
         effects.add(new PoolEffect.PoolChanged());
@@ -107,11 +89,7 @@ public final class VirtualServerState {
         return effects;
     }
 
-    /**
-     * A check has gone up or down, or has set a weight.
-     *
-     * @param weightChange what it adds to the configured weight, 0 for nothing
-     */
+    /** Records a change in a check's state or weight. @param weightChange the amount that the check adds to the configured weight */
     public List<PoolEffect> checked(int server, int check, boolean up, int weightChange) {
         Member member = members.get(server);
         Pool before = pool();
@@ -125,13 +103,13 @@ public final class VirtualServerState {
         }
         updateQuorum(effects);
         if (!pool().equals(before)) {
-            // Connections first: scripts are told of what is already so.
+            // Update the kernel first, so that scripts observe the new state.
             effects.addFirst(new PoolEffect.PoolChanged());
         }
         return effects;
     }
 
-    /** Ends; with {@code omega} scripts are told that everything is gone. */
+    /** Returns the effects for shutdown. With {@code omega}, all live servers and the quorum are reported down. */
     public List<PoolEffect> stop() {
         List<PoolEffect> effects = new ArrayList<>();
         if (config.omega()) {
@@ -159,12 +137,12 @@ public final class VirtualServerState {
         }
     }
 
-    /** The sum of weights of live real servers. */
+    /** Returns the total weight of the live real servers. */
     public long liveWeight() {
         return members.stream().filter(Member::isAlive).mapToLong(Member::weight).sum();
     }
 
-    /** Who stands in the kernel's tables now. */
+    /** Returns the servers that should currently be in the kernel's tables. */
     public Pool pool() {
         SorryServer sorry = config.sorryServer();
         boolean sorryServes = sorry != null && !quorum;
@@ -205,12 +183,7 @@ public final class VirtualServerState {
                 real.lowerThreshold());
     }
 
-    /**
-     * What an exit status of a {@code misc_dynamic} program adds to the configured weight; 0 and 1
-     * leave the weight as it was (keepalived.conf(5)).
-     *
-     * @param before what the check has added so far
-     */
+    /** Returns the amount that the exit status of a {@code misc_dynamic} program adds to the configured weight. Statuses 0 and 1 leave the weight unchanged (keepalived.conf(5)). @param before the check's previous adjustment */
     public static int weightChange(Checker.Misc check, RealServer server, int status, int before) {
         if (!check.dynamic() || status < 2) {
             return before;

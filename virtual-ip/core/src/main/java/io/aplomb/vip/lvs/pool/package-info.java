@@ -1,7 +1,4 @@
-/**
- * Which real servers of a virtual server get connections: checks, weights, quorum, sorry server.
- * All pure: results in, effects out.
- */
+/** Pure state machines that decide which real servers receive connections, based on checks, weights, quorum and the sorry server. */
 @NullMarked
 package io.aplomb.vip.lvs.pool;
 

@@ -2,39 +2,33 @@ package io.aplomb.vip.vrrp.advice;
 
 import io.aplomb.base.Severity;
 
-/**
- * One thing to know about a configuration, in both languages of the product.
- *
- * @param topic what kind of thing, for tests and for whoever wants to silence it
- * @param router the name of the virtual router
- * @param item the name of the thing watched, empty when it is about the router
- */
+/** Advisory message about a configuration, in English and French. @param topic the category, for tests and filtering @param router the name of the virtual router @param item the name of the tracked item, or empty if the advice concerns the router */
 public record Advice(
         Topic topic, Severity severity, String router, String item, String english, String french) {
 
-    /** What advice is about. */
+    /** Category of an advice. */
     public enum Topic {
-        /** Weight 0 gives the addresses up, whether or not somebody else is there. */
+        /** With weight 0 the router releases the addresses even if no other router can take them. */
         WEIGHT_ZERO,
-        /** The failure does not bring the priority below that of the next router. */
+        /** A failure does not lower the priority below that of the next router. */
         FAILURE_KEEPS_MASTER,
-        /** The failure brings a tie, which the address decides. */
+        /** A failure results in equal priorities, and the source address breaks the tie. */
         FAILURE_TIES,
-        /** Even with everything well the priority is not the highest. */
+        /** The priority is not the highest even when all items are up. */
         NEVER_PREFERRED,
-        /** The sum leaves 1 to 254, where differences are lost. */
+        /** The sum of weights can leave the range 1 to 254 and is then clamped. */
         CLAMPED,
-        /** The owner of the addresses ignores weights. */
+        /** The address owner ignores weights. */
         OWNER_IGNORES_WEIGHTS,
         /** A member of a sync group ignores its own weights. */
         GROUP_IGNORES_WEIGHTS,
-        /** Without preemption a lower priority moves nothing. */
+        /** Without preemption, lowering the priority causes no failover. */
         NOPREEMPT_FIGHTS_WEIGHTS,
         /** {@code nopreempt} has no effect here. */
         NOPREEMPT_WITHOUT_EFFECT,
         /** {@code preempt_delay} has no effect here. */
         DELAY_WITHOUT_EFFECT,
-        /** {@code max_auto_priority} is about the processor, not about VRRP. */
+        /** {@code max_auto_priority} affects CPU scheduling, not the VRRP priority. */
         AUTO_PRIORITY
     }
 }

@@ -2,13 +2,7 @@ package io.aplomb.vip.vrrp.advice;
 
 import io.aplomb.base.Check;
 
-/**
- * The effective priorities of the other routers while all is well with them: read from their
- * configurations, or heard from them.
- *
- * @param lowest 1 to 255
- * @param highest not below the lowest
- */
+/** Range of the other routers' effective priorities while they are healthy, taken from their configurations or their adverts. @param lowest 1 to 255 @param highest not less than {@code lowest} */
 public record PeerPriorities(int lowest, int highest) {
     public PeerPriorities {
         Check.argument(

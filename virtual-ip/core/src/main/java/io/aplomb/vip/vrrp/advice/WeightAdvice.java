@@ -12,12 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds weights that do not do what their author meant. Pure.
- *
- * <p>Each item is tried alone: all else well, this one failed. What then counts is on which side of
- * the peers' priorities the router stands.
- */
+/** Analysis that finds tracking weights which probably do not have the intended effect. Has no side effects. <p>It fails one item at a time, with all others up, and compares the resulting priority with the peers' priorities. */
 public final class WeightAdvice {
 
     private final RouterConfig config;
@@ -34,26 +29,18 @@ public final class WeightAdvice {
         this.peers = peers;
     }
 
-    /**
-     * What is to be said about a virtual router.
-     *
-     * @param groupIgnoresWeights whether it is a member of a sync group without {@code
-     *     sync_group_tracking_weight} and {@code global_tracking}
-     * @param peers what is known of the others; null when nothing
-     */
+    /** Returns the advice for a virtual router. @param groupIgnoresWeights whether it is a member of a sync group that has neither {@code sync_group_tracking_weight} nor {@code global_tracking} @param peers the peers' priorities, or null if unknown */
     public static List<Advice> about(
             RouterConfig config, boolean groupIgnoresWeights, @Nullable PeerPriorities peers) {
         return new WeightAdvice(config, groupIgnoresWeights, peers).all();
     }
 
-    /**
-     * What a router tells while all is well; of files, whose numbers are not known, nothing counts.
-     */
+    /** Returns the priority that a router advertises while all items are up. Ignores files, whose values are unknown. */
     public static int healthyPriority(RouterConfig config) {
         return new WeightAdvice(config, false, null).priorityWithout(null);
     }
 
-    /** What is to be said to somebody who sets {@code max_auto_priority}. */
+    /** Returns the advice for a configuration that sets {@code max_auto_priority}. */
     public static Advice aboutAutoPriority(int maxAutoPriority) {
         return new Advice(
                 Topic.AUTO_PRIORITY,
@@ -62,8 +49,8 @@ public final class WeightAdvice {
                 "",
                 "max_auto_priority "
                         + maxAutoPriority
-                        + " lets the process run ahead of others on a busy processor; it does not"
-                        + " change any VRRP priority",
+                        + " raises the CPU scheduling priority of the process; it does not"
+ + " change any VRRP priority",
                 "max_auto_priority "
                         + maxAutoPriority
                         + " fait passer le processus avant les autres sur un processeur chargé ;"
@@ -98,7 +85,7 @@ public final class WeightAdvice {
             neverPreferred(healthy, peers.highest());
             return;
         }
-        // A file's number has no bound, so nothing is certain about its failure.
+        // A file's value is unbounded, so the effect of its failure cannot be predicted.
         for (TrackedItem item : weighted) {
             if (item.kind() != TrackedItem.Kind.FILE) {
                 failure(item, healthy, priorityWithout(item), peers.highest());
@@ -108,7 +95,7 @@ public final class WeightAdvice {
 
     private void failure(TrackedItem item, int healthy, int failed, int peer) {
         if (failed > healthy) {
-            return; // reversed: its failure is welcome
+            return; // The item is reversed, so its failure raises the priority.
         }
         if (failed > peer) {
             int enough = peer - 1 - (item.weight() > 0 ? failed : healthy);
@@ -145,9 +132,10 @@ public final class WeightAdvice {
                 Topic.NEVER_PREFERRED,
                 Severity.NOTICE,
                 "",
-                "with everything well the priority is %d and another router has %d: weights here"
+                ("with all tracked items up the priority is %d and another router has"
+ + " %d: weights here")
                                 .formatted(healthy, peer)
-                        + " only matter when that one fails",
+                        + " only matter when that router fails",
                 "quand tout va bien, la priorité est de %d et un autre routeur a %d : les poids d'ici"
                                 .formatted(healthy, peer)
                         + " ne comptent que si celui-là tombe");
@@ -169,9 +157,10 @@ public final class WeightAdvice {
                     Topic.CLAMPED,
                     Severity.WARNING,
                     "",
-                    "the weights make priorities from %d to %d, which are cut to 1 to 254: beyond"
+                    ("the weights give priorities from %d to %d, which are clamped to 1 to"
+ + " 254: beyond")
                                     .formatted(lowest, highest)
-                            + " that a further failure changes nothing",
+                            + " those limits a further failure has no effect",
                     "les poids donnent des priorités de %d à %d, ramenées entre 1 et 254 : au-delà,"
                                     .formatted(lowest, highest)
                             + " une panne de plus ne change rien");
@@ -183,10 +172,10 @@ public final class WeightAdvice {
                 Topic.NOPREEMPT_FIGHTS_WEIGHTS,
                 Severity.WARNING,
                 item.name(),
-                "'%s' has a weight and this router has nopreempt: a Backup with nopreempt leaves"
+                "'%s' has a weight and this router has nopreempt: a Backup with nopreempt never"
                                 .formatted(item.name())
-                        + " any living Master alone, however low its priority. Remove nopreempt, or"
-                        + " use weight 0, which makes the Master give up",
+                        + " replaces a live Master, however low its priority. Remove nopreempt,"
+ + " or use weight 0, which makes the Master resign",
                 "« %s » a un poids et ce routeur a nopreempt : un secours avec nopreempt laisse en"
                                 .formatted(item.name())
                         + " place tout maître vivant, si basse que soit sa priorité. Retirez"
@@ -259,7 +248,7 @@ public final class WeightAdvice {
         }
     }
 
-    /** The effective priority when all is well, but for that item. */
+    /** Returns the effective priority when all items except the given one are up. */
     private int priorityWithout(@Nullable TrackedItem failed) {
         List<TrackedItem> items =
                 config.tracked().stream()

@@ -1,4 +1,4 @@
-/** What an operator should know about priorities and weights before they surprise him. */
+/** Warnings about VRRP priorities and weights whose effect may surprise an operator. */
 @NullMarked
 package io.aplomb.vip.vrrp.advice;
 

@@ -2,18 +2,7 @@ package io.aplomb.vip.vrrp.router;
 
 import io.aplomb.base.Check;
 
-/**
- * How neighbours are told where the addresses are: gratuitous ARP (RFC 5944 section 4.6) or
- * unsolicited neighbour advertisements (RFC 4861 section 7.2.6). keepalived's {@code garp_*}.
- *
- * @param masterRepeat how many for each address on becoming Master
- * @param masterDelayNs after which as many are sent again; 0 for not
- * @param lowerPriorityRepeat how many when a lower Master is heard, to repair what it told; 0 for
- *     none
- * @param lowerPriorityDelayNs after which as many are sent again; 0 for not
- * @param refreshNs the time between reminders while Master; 0 for none
- * @param refreshRepeat how many at each reminder
- */
+/** Settings for announcing virtual addresses by gratuitous ARP (RFC 5944 section 4.6) or unsolicited neighbour advertisement (RFC 4861 section 7.2.6): keepalived's {@code garp_*}. @param masterRepeat number per address on becoming Master @param masterDelayNs delay before a second burst, or 0 for none @param lowerPriorityRepeat number sent after an advert from a lower-priority Master, to correct the neighbours' caches; 0 for none @param lowerPriorityDelayNs delay before a second burst in that case, or 0 for none @param refreshNs interval between refreshes while Master, or 0 for none @param refreshRepeat number sent at each refresh */
 public record Announcing(
         int masterRepeat,
         long masterDelayNs,
@@ -24,16 +13,16 @@ public record Announcing(
 
     private static final long FIVE_SECONDS_NS = 5_000_000_000L;
 
-    /** keepalived's defaults: five at once, five more after 5 s, no reminders. */
+    /** keepalived's defaults: five immediately, five more after 5 s, and no refresh. */
     public static final Announcing DEFAULT =
             new Announcing(5, FIVE_SECONDS_NS, 5, FIVE_SECONDS_NS, 0, 1);
 
     public Announcing {
         Check.argument(
                 masterRepeat >= 0 && lowerPriorityRepeat >= 0 && refreshRepeat >= 0,
-                "a number of announcements is not negative");
+                "announcement counts must not be negative");
         Check.argument(
                 masterDelayNs >= 0 && lowerPriorityDelayNs >= 0 && refreshNs >= 0,
-                "a delay is not negative");
+                "delays must not be negative");
     }
 }

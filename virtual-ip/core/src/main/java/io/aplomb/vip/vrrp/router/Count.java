@@ -1,21 +1,21 @@
 package io.aplomb.vip.vrrp.router;
 
-/** What a virtual router counts. */
+/** Event counters of a virtual router. */
 public enum Count {
     ADVERTS_SENT,
     ADVERTS_RECEIVED,
-    /** Of those sent, with priority 0. */
+    /** Adverts sent with priority 0. */
     RESIGNATIONS_SENT,
-    /** Of those received, with priority 0. */
+    /** Adverts received with priority 0. */
     RESIGNATIONS_RECEIVED,
     BECAME_MASTER,
     LEFT_MASTER,
     FAULTS,
-    /** As Master, adverts of a lower one. */
+    /** Lower-priority adverts received as Master. */
     LOWER_MASTER_HEARD,
-    /** As Master, adverts of a better one, to which we yielded. */
+    /** Higher-priority adverts received as Master, which made this router yield. */
     HIGHER_MASTER_HEARD,
-    /** Times two Masters existed, as far as we heard; see {@link Incident#SPLIT_BRAIN}. */
+    /** Detected episodes with two Masters; see {@link Incident#SPLIT_BRAIN}. */
     SPLIT_BRAINS,
     LATE_ADVERTS
 }

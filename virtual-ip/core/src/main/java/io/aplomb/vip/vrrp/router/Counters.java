@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The counts of one virtual router. For one thread. */
+/** Counter values of one virtual router. Not thread-safe. */
 final class Counters {
 
     private final long[] counts = new long[Count.values().length];

@@ -3,20 +3,7 @@ package io.aplomb.vip.vrrp.router;
 import io.aplomb.base.Check;
 import io.aplomb.vip.vrrp.wire.Vrrp;
 
-/**
- * How a virtual router comes to be Master, and how it treats rivals.
- *
- * @param priority 1 to 254, or 255 of the router that owns the addresses
- * @param startAsMaster keepalived's {@code state MASTER}; an owner then does not wait at its start.
- *     Others wait as any Backup.
- * @param preempt whether it takes over from a Master of lower priority (Preempt_Mode)
- * @param preemptDelayNs how long a lower Master is left in peace before that
- * @param downAdverts how many intervals of silence mean a dead Master, 1 to 100; 3 in the RFCs
- * @param lowerPriorityNoAdvert do not answer a lower Master, as RFC 3768 wants it and RFC 9568 no
- *     longer does
- * @param higherPrioritySendAdvert send a last advert before yielding to a better Master, so that it
- *     repairs the neighbours' caches
- */
+/** Election settings of a virtual router. @param priority 1 to 254, or 255 for the address owner @param startAsMaster keepalived's {@code state MASTER}; the address owner then becomes Master immediately, while other routers still wait as Backup @param preempt whether to take over from a lower-priority Master (Preempt_Mode) @param preemptDelayNs how long to wait before preempting @param downAdverts number of missed adverts after which the Master is considered down, 1 to 100; 3 in the RFCs @param lowerPriorityNoAdvert do not answer a lower-priority Master, as in RFC 3768 but not RFC 9568 @param higherPrioritySendAdvert send a last advert before yielding to a higher-priority Master, so that it refreshes the neighbours' caches */
 public record Election(
         int priority,
         boolean startAsMaster,
@@ -33,19 +20,15 @@ public record Election(
     private static final long MAX_PREEMPT_DELAY_NS = 1_000_000_000_000L;
 
     public Election {
-        Check.argument(priority >= 1 && priority <= Vrrp.PRIORITY_OWNER, "a priority is 1 to 255");
+        Check.argument(priority >= 1 && priority <= Vrrp.PRIORITY_OWNER, "priority must be 1 to 255");
         Check.argument(
                 preemptDelayNs >= 0 && preemptDelayNs <= MAX_PREEMPT_DELAY_NS,
-                "a preempt delay is 0 to 1000 s");
+                "preempt delay must be 0 to 1000 s");
         Check.argument(
-                downAdverts >= 1 && downAdverts <= MAX_DOWN_ADVERTS, "1 to 100 adverts missed");
+                downAdverts >= 1 && downAdverts <= MAX_DOWN_ADVERTS, "number of missed adverts must be 1 to 100");
     }
 
-    /**
-     * What of it is honoured. As keepalived, {@code nopreempt} and {@code preempt_delay} have no
-     * effect with {@code state MASTER}, {@code nopreempt} none on the owner of the addresses, and
-     * {@code preempt_delay} none with {@code nopreempt}.
-     */
+    /** Returns the settings that take effect. As in keepalived, {@code state MASTER} disables {@code nopreempt} and {@code preempt_delay}, the address owner ignores {@code nopreempt}, and {@code nopreempt} disables {@code preempt_delay}. */
     public Election honoured() {
         boolean preempts = preempt || startAsMaster || isOwner();
         return new Election(

@@ -6,54 +6,43 @@ import io.aplomb.vip.vrrp.wire.Advert;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to a virtual router. */
+/** Input to the state machine of a virtual router. */
 public sealed interface Event {
 
-    /** It shall take part. What is known of link, source address and items was told before. */
+    /** Starts the router. The known link state, source address and tracked items must have been reported before. */
     record Startup() implements Event {}
 
-    /** It shall no longer take part. */
+    /** Stops the router. */
     record Shutdown() implements Event {}
 
-    /**
-     * An advert that passed all checks.
-     *
-     * @param receivedNs when it arrived, on the clock of the events. The shell gives out what it
-     *     has received before what has expired: a Master heard in time is not dead.
-     */
+    /** An advert passed validation. @param receivedNs its arrival time on the event clock. The caller must deliver received adverts before expired timers, so that a timely advert prevents a takeover. */
     record AdvertReceived(Advert advert, IpAddress sender, long receivedNs) implements Event {}
 
-    /**
-     * The time a {@link Effect.SetTimer} asked for has come. Late, early and repeated ones do no
-     * harm.
-     */
+    /** A timer set by {@link Effect.SetTimer} expired. Late, early and duplicate events are harmless. */
     record TimerExpired(Timer timer) implements Event {}
 
-    /** The interface came up or went down. Taken for up until told otherwise. */
+    /** The interface went up or down. It is initially assumed to be up. */
     record LinkChanged(boolean up) implements Event {}
 
-    /** The address adverts are sent from, or null when the interface has none; null at first. */
+    /** The source address for adverts changed. It is null if the interface has none, which is the initial assumption. */
     record SourceChanged(@Nullable IpAddress address) implements Event {}
 
-    /** Something watched changed. Of no consequence when this router does not watch it. */
+    /** The status of a tracked item changed. Ignored if this router does not track the item. */
     record TrackedChanged(String item, TrackStatus status) implements Event {}
 
-    /** An operator gave it another base priority, 1 to 255. */
+    /** An operator set a new base priority, 1 to 255. */
     record PriorityChanged(int priority) implements Event {}
 
-    /** Somebody took addresses away that the Master holds. */
+    /** Addresses that the Master holds were removed externally. */
     record AddressesLost(List<VirtualAddress> addresses) implements Event {
         public AddressesLost {
             addresses = List.copyOf(addresses);
         }
     }
 
-    /** Another configuration of the same virtual router; see {@link RouterConfig#continues}. */
+    /** The router's configuration was reloaded; see {@link RouterConfig#continues}. */
     record Reload(RouterConfig config) implements Event {}
 
-    /**
-     * A person wants another router to be Master. Of no consequence on one that is not; for all
-     * members of a group, or none.
-     */
+    /** An operator requested that another router become Master. Ignored unless this router is Master. In a sync group, it must be sent to all members. */
     record HandOver() implements Event {}
 }

@@ -1,14 +1,14 @@
 package io.aplomb.vip.vrrp.router;
 
-/** What the shell shall do for a group. */
+/** Action that a sync group asks its caller to perform. */
 public sealed interface GroupEffect {
 
-    /** For one of its members, by name. */
+    /** Effect of the named member. */
     record OfMember(String member, Effect effect) implements GroupEffect {}
 
-    /** Run the group's {@code notify_master}, {@code notify_backup}, {@code notify_fault}. */
+    /** Runs the group's {@code notify_master}, {@code notify_backup} or {@code notify_fault}. */
     record Notify(State from, State to) implements GroupEffect {}
 
-    /** Run the group's {@code notify_stop}. */
+    /** Runs the group's {@code notify_stop}. */
     record NotifyStop(State from) implements GroupEffect {}
 }

@@ -1,16 +1,13 @@
 package io.aplomb.vip.vrrp.router;
 
-/** What an operator should hear about. */
+/** Abnormal condition to report to the operator. */
 public enum Incident {
-    /**
-     * Two Masters: a lower one sends adverts though we have been Master for longer than ours take
-     * to reach it. Reported once for each time it begins.
-     */
+    /** Two Masters exist: a lower-priority router still sends adverts although it should have received ours by now. Reported once per episode. */
     SPLIT_BRAIN,
     /** Two routers have priority 255; the one with the lower address yields. */
     OWNER_CONFLICT,
-    /** An equal priority from an equal address: no rule says who yields. */
+    /** An advert has this router's priority and source address, so no rule breaks the tie. */
     SAME_ADDRESS,
-    /** Our advert went out more than one interval late; the machine was busy or stopped. */
+    /** An advert was sent more than one interval late because the machine was busy or suspended. */
     LATE_ADVERT
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a Master does: adverts, addresses, announcements, the answer to a lower Master. */
+/** Behaviour of a router in the MASTER state: sends adverts, holds and announces the addresses, and responds to lower-priority Masters. */
 final class MasterRole {
 
     private final Consumer<Effect> out;
@@ -21,12 +21,12 @@ final class MasterRole {
         this.counters = counters;
     }
 
-    /** Takes the addresses (RFC 9568 section 6.4.2). */
+    /** Takes over the addresses (RFC 9568 section 6.4.2). */
     void begin(Self self, long nowNs) {
         rivals.reset();
         counters.count(Count.BECAME_MASTER);
-        // The advert goes first: the former Master must have removed the addresses before the
-        // neighbours are told.
+        // Send the advert first, so that the former Master removes the addresses before they are
+        // announced.
         speak(self);
         out.accept(new Effect.AddAddresses(self.config().held(), self.accepts()));
         Announcing announcing = self.config().announcing();
@@ -40,7 +40,7 @@ final class MasterRole {
         }
     }
 
-    /** Gives up all that only a Master has; a resignation needs an address to send it from. */
+    /** Releases the addresses and stops the timers. Sends a priority 0 advert if requested and if a source address exists. */
     void end(Self self, boolean resign) {
         counters.count(Count.LEFT_MASTER);
         timers.cancelAll();
@@ -51,12 +51,12 @@ final class MasterRole {
         out.accept(new Effect.RemoveAddresses(self.config().held()));
     }
 
-    /** An advert besides those that are due. */
+    /** Sends an advert with the current priority, without changing the advert timer. */
     void speak(Self self) {
         send(self, self.priority());
     }
 
-    /** The advert that was due then. */
+    /** Sends the periodic advert that was due at {@code dueNs} and schedules the next. */
     void advertise(Self self, long dueNs, long nowNs) {
         long nextNs = dueNs + self.intervalNs();
         if (nextNs <= nowNs) {
@@ -68,13 +68,13 @@ final class MasterRole {
         timers.set(Timer.ADVERT, nextNs);
     }
 
-    /** Another Master resigned (RFC 9568 section 6.4.3). */
+    /** Responds to a priority 0 advert from another Master (RFC 9568 section 6.4.3). */
     void answerResignation(Self self, long nowNs) {
         speak(self);
         timers.set(Timer.ADVERT, nowNs + self.intervalNs());
     }
 
-    /** A lower Master was heard (RFC 9568 section 6.4.3, and section 1.2, change 5). */
+    /** Responds to an advert from a lower-priority Master (RFC 9568 section 6.4.3, and section 1.2, change 5). */
     void assertAgainst(Self self, Advert advert, IpAddress sender, long sinceNs, long nowNs) {
         counters.count(Count.LOWER_MASTER_HEARD);
         Election election = self.config().election();
@@ -90,7 +90,7 @@ final class MasterRole {
         out.accept(new Effect.NotifyLowerMaster(sender, advert.priority()));
     }
 
-    /** Tells the neighbours anew what a lower Master told them wrong. */
+    /** Announces the addresses again to override the announcements of a lower-priority Master. */
     void repairCaches(Self self, long nowNs) {
         Announcing announcing = self.config().announcing();
         if (announcing.lowerPriorityRepeat() == 0) {
@@ -116,7 +116,7 @@ final class MasterRole {
         timers.set(Timer.ANNOUNCE_REFRESH, nowNs + announcing.refreshNs());
     }
 
-    /** Puts back what somebody took away. */
+    /** Adds back addresses that were removed externally. */
     void restore(Self self, List<VirtualAddress> lost) {
         List<VirtualAddress> ours = new ArrayList<>(self.config().held());
         ours.retainAll(lost);
@@ -126,7 +126,7 @@ final class MasterRole {
         }
     }
 
-    /** Goes on with another configuration; only what differs is done. */
+    /** Applies the differences between the former and the new configuration. */
     void reload(Self former, Self self, long nowNs) {
         List<VirtualAddress> gone = new ArrayList<>(former.config().held());
         gone.removeAll(self.config().held());

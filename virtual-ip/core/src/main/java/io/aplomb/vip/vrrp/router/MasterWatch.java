@@ -5,16 +5,7 @@ import io.aplomb.vip.vrrp.wire.Advert;
 import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a Backup knows of its Master, and until when it waits for it (Active_Adver_Interval and
- * Active_Down_Timer of RFC 9568 section 6).
- *
- * <p>One thing beyond the RFC. When a better Master takes over, the last words of the former one
- * may come after its first. If the former's interval is shorter, the RFC's rule would arm the timer
- * by it, and the timer would expire before the new Master's second advert: a Backup becomes Master
- * for a moment, and so on by turns. So what a worse Master says never shortens the wait for a
- * better one. With equal intervals, as the RFC wants them (section 5.2.7), this changes nothing.
- */
+/** A Backup's record of the current Master and of its deadline (Active_Adver_Interval and Active_Down_Timer, RFC 9568 section 6). <p>One rule extends the RFC: an advert from a lower-ranked Master never shortens the deadline of a higher-ranked one. After a takeover, the former Master's last advert may arrive after the new Master's first. If the former interval is shorter, the RFC's timer would expire before the new Master's second advert, and Backups would briefly become Master in turn. With equal intervals, as the RFC recommends (section 5.2.7), the rule has no effect. */
 final class MasterWatch {
 
     private final VrrpVersion version;
@@ -33,7 +24,7 @@ final class MasterWatch {
         intervalNs = ownIntervalNs;
     }
 
-    /** Nobody is known: one's own interval counts. */
+    /** Forgets the Master and restarts the timer with this router's own interval. */
     void expectAnybody(long ownIntervalNs, long nowNs) {
         intervalNs = ownIntervalNs;
         followed = null;
@@ -41,31 +32,27 @@ final class MasterWatch {
         arm(nowNs, false);
     }
 
-    /** The configured interval changed, which counts until a Master teaches another. */
+    /** Updates the configured interval, which applies until one is learned from a Master. */
     void ownInterval(long ownIntervalNs) {
         if (version == VrrpVersion.V2 || followed == null) {
             intervalNs = ownIntervalNs;
         }
     }
 
-    /** An advert came, of whatever worth; for the status. */
+    /** Records the sender and priority of any advert, for status output. */
     void hear(Advert advert, IpAddress sender) {
         heard = sender;
         heardPriority = advert.priority();
     }
 
-    /** The Master resigned. */
+    /** Handles a priority 0 advert by reducing the wait to Skew_Time. */
     void resigned(long nowNs) {
         followed = null;
         followedPriority = 0;
         arm(nowNs, true);
     }
 
-    /**
-     * The advert's sender is Master for us.
-     *
-     * @param deadlineNs until when we wait for the one followed so far
-     */
+    /** Accepts the advert's sender as Master and restarts the timer. @param deadlineNs the current deadline for the previous Master */
     void follow(Advert advert, IpAddress sender, long nowNs, long deadlineNs) {
         boolean worse =
                 followed != null && !sender.equals(followed) && isWorse(advert, sender, followed);
@@ -81,13 +68,13 @@ final class MasterWatch {
         }
     }
 
-    /** When the Master is dead, at the present priority of this router. */
+    /** Returns the time at which the Master is considered down, given this router's priority. */
     long deadlineNs(int priority, int downAdverts) {
         long ownNs = armedBySkew ? skewNs(priority) : downNs(priority, downAdverts);
         return Math.max(floorNs, armedNs + ownNs);
     }
 
-    /** Master_Down_Interval. */
+    /** Returns Master_Down_Interval. */
     long downNs(int priority, int downAdverts) {
         return Intervals.masterDownNs(version, priority, intervalNs, downAdverts);
     }

@@ -1,30 +1,18 @@
 package io.aplomb.vip.vrrp.router;
 
-/**
- * Tells a second Master from the last words of the former one.
- *
- * <p>A Master that has just taken over may still hear an advert the other sent before it heard
- * ours. After one interval of ours that is over: who still speaks does not hear us, or heard us
- * only now.
- */
+/** Detector that distinguishes a second Master from the last adverts of the former one. <p>A new Master may still receive an advert that the former Master sent before seeing the takeover. A router that still advertises one interval later has not been receiving this router's adverts. */
 final class RivalWatch {
 
     private static final long NEVER = Long.MIN_VALUE;
 
     private long lastHeardNs = NEVER;
 
-    /** Becoming Master begins anew. */
+    /** Resets the detector on becoming Master. */
     void reset() {
         lastHeardNs = NEVER;
     }
 
-    /**
-     * A lower Master was heard.
-     *
-     * @param masterForNs how long we are Master
-     * @param silenceNs after which silence a further advert counts as another time
-     * @return whether a split brain begins
-     */
+    /** Records an advert from a lower-priority Master. @param masterForNs how long this router has been Master @param silenceNs gap after which a further advert counts as a new episode @return whether a split-brain episode starts */
     boolean begins(long nowNs, long masterForNs, long intervalNs, long silenceNs) {
         if (masterForNs <= intervalNs) {
             return false;

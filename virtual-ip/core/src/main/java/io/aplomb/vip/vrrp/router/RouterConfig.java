@@ -12,18 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A virtual router as configured. Immutable.
- *
- * @param name of the instance, for people
- * @param vrid 1 to 255, unique on the link and for the family
- * @param v6 the family adverts are sent by
- * @param addresses those adverts name; of that family
- * @param excluded those held likewise and not named in adverts, of any family
- * @param accept whether packets to the addresses are this machine's while it is Master and does not
- *     own them (Accept_Mode)
- * @param tracked what it watches; no name twice
- */
+/** Immutable configuration of a virtual router. @param name the instance name, for display @param vrid 1 to 255, unique per link and address family @param v6 the address family of the adverts @param addresses the advertised addresses, all of that family @param excluded addresses of any family that the Master holds but does not advertise @param accept whether a Master that is not the address owner accepts packets for the addresses (Accept_Mode) @param tracked the tracked items, with unique names */
 public record RouterConfig(
         String name,
         int vrid,
@@ -37,25 +26,25 @@ public record RouterConfig(
         List<TrackedItem> tracked) {
 
     public RouterConfig {
-        Check.argument(vrid >= 1 && vrid <= 255, "a virtual router id is 1 to 255");
-        Check.argument(!v6 || wire.version() == VrrpVersion.V3, "version 2 knows IPv4 only");
+        Check.argument(vrid >= 1 && vrid <= 255, "virtual router ID must be 1 to 255");
+        Check.argument(!v6 || wire.version() == VrrpVersion.V3, "version 2 supports only IPv4");
         boolean family = v6;
         Check.argument(
                 addresses.stream().allMatch(each -> each.address().v6() == family),
-                "addresses of the family adverts are sent by");
+                "addresses must have the address family of the adverts");
         addresses = List.copyOf(addresses);
         excluded = List.copyOf(excluded);
         tracked = List.copyOf(tracked);
         Set<String> names = new HashSet<>();
         Check.argument(
                 tracked.stream().allMatch(item -> names.add(item.name())),
-                "something is watched twice");
+                "an item is tracked twice");
     }
 
-    /** As keepalived does it when nothing but the address is configured. */
+    /** Returns a configuration with keepalived's defaults. */
     public static RouterConfig of(
             String name, int vrid, VrrpVersion version, List<VirtualAddress> addresses) {
-        Check.argument(!addresses.isEmpty(), "the family follows from the first address");
+        Check.argument(!addresses.isEmpty(), "at least one address is required to determine the family");
         boolean v6 = addresses.getFirst().address().v6();
         return new RouterConfig(
                 name,
@@ -70,12 +59,12 @@ public record RouterConfig(
                 List.of());
     }
 
-    /** All addresses the Master holds. */
+    /** Returns all addresses that the Master holds. */
     public List<VirtualAddress> held() {
         return Stream.concat(addresses.stream(), excluded.stream()).toList();
     }
 
-    /** What the reader of adverts has to check. */
+    /** Returns the validation rules for incoming adverts. */
     public AdvertPolicy policy(@Nullable IpAddress ownAddress) {
         return new AdvertPolicy(
                 wire.version(),
@@ -91,7 +80,7 @@ public record RouterConfig(
                 ownAddress);
     }
 
-    /** The advert to send with that priority. */
+    /** Returns the advert to send with the given priority. */
     public Advert advert(int priority) {
         return new Advert(
                 wire.version(),
@@ -102,7 +91,7 @@ public record RouterConfig(
                 advertised());
     }
 
-    /** Whether a running router can go on as the other one: same name, id, family and version. */
+    /** Returns whether a running router can be reloaded with the other configuration, which requires the same name, VRID, family and version. */
     public boolean continues(RouterConfig other) {
         return name.equals(other.name)
                 && vrid == other.vrid

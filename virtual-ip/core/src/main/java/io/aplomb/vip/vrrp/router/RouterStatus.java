@@ -5,16 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A virtual router at a moment, for people and monitors. Immutable.
- *
- * @param sinceNs when it entered the state
- * @param priority the effective one
- * @param master whom it last heard as Master; null when nobody since it started
- * @param masterPriority of that one; 0 when nobody
- * @param masterDownNs the silence it takes for the Master's death
- * @param faults what is wrong; of the group's other members {@code sync group}
- */
+/** Immutable snapshot of a virtual router, for display and monitoring. @param sinceNs the time at which it entered the state @param priority the effective priority @param master the last known Master, or null if none was seen since startup @param masterPriority the priority of that Master, or 0 if none @param masterDownNs time without adverts after which the Master is considered down @param faults the causes of the fault state; {@code sync group} if another member caused it */
 public record RouterStatus(
         String name,
         State state,

@@ -1,9 +1,9 @@
 package io.aplomb.vip.vrrp.router;
 
-/** Whether a router may take part, from good to bad. */
+/** Readiness of a router to take part in the election, from best to worst. */
 enum Standing {
     READY,
-    /** The first result of something watched is awaited. */
+    /** A tracked item has not yet produced its first result. */
     WAITING,
     FAULTY;
 

@@ -1,7 +1,7 @@
 package io.aplomb.vip.vrrp.router;
 
 /**
- * The states of a virtual router (RFC 9568 section 6.4), with keepalived's words and its FAULT.
+ * States of a virtual router (RFC 9568 section 6.4), with keepalived's names and FAULT state.
  *
  * <pre>
  *                   Startup                 Active down timer, or
@@ -16,16 +16,16 @@ package io.aplomb.vip.vrrp.router;
  *     +------------------- FAULT <-----------------------------------+
  *                                  fault: priority 0, addresses removed
  *
- *   Startup leads to FAULT when there is one, and to MASTER for the owner of the addresses.
+ *   Startup leads to FAULT if a fault exists, and to MASTER for the address owner.
  * </pre>
  */
 public enum State {
-    /** Not started, or started and waiting for the first result of something watched. */
+    /** Not started, or waiting for the first result of a tracked item. */
     INITIALIZE,
-    /** Listens to the Master and would take over. Holds no address. */
+    /** Monitors the Master and is ready to take over. Holds no addresses. */
     BACKUP,
-    /** Holds the addresses and tells so. The RFC's Active Router. */
+    /** Holds the addresses and sends adverts. The RFC calls this the Active Router. */
     MASTER,
-    /** Cannot serve: link, source address, something watched, or a member of its group. */
+    /** Unable to serve because the link, the source address, a tracked item or a sync group member failed. */
     FAULT
 }

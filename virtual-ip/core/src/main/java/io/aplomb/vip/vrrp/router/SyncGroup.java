@@ -10,82 +10,50 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Virtual routers that are Master together or not at all: keepalived's {@code vrrp_sync_group}. For
- * one thread.
- *
- * <p>After each event:
- *
- * <ol>
- *   <li>All have the worst standing among them: one in fault takes all to FAULT, and the last fault
- *       gone brings all back. None starts before all know what they wait for.
- *   <li>One that yielded takes all to BACKUP.
- *   <li>All become Master when each would: its own Master is silent, resigned, or lower. A member
- *       that would and may not goes on waiting, until it accepts an advert.
- * </ol>
- *
- * So members are always in one state, but for one that a reload adds to a group of Masters: until
- * it knows what it waits for, the others stay what they are, and then it is Master with them. Two
- * machines of which each is better for one member keep the Master they have, rather than hand over
- * to and fro.
- */
+/** Group of virtual routers that are Master together or not at all: keepalived's {@code vrrp_sync_group}. Not thread-safe. <p>After each event: <ol> <li>The worst readiness of any member applies to all. One fault moves all to FAULT, and they leave it when the last fault clears. No member starts until all have their first tracking results. <li>If one member yields, all move to BACKUP. <li>All become Master once each of them is eligible, because its own Master is silent, has resigned or has a lower priority. An eligible member stays eligible until it accepts an advert. </ol> <p>All members are therefore in the same state, except one that a reload adds to a group in MASTER: the others stay Master, and it joins them once it has its first tracking results. If each of two machines has the higher priority for one member, the current Master stays and the group does not oscillate. */
 public final class SyncGroup {
 
     private final SequencedMap<String, VirtualRouter> members = new LinkedHashMap<>();
     private final Set<VirtualRouter> joining = new HashSet<>();
     private State state;
 
-    /**
-     * Of routers not yet started, which from now on take their events here.
-     *
-     * @param routers at least one, no name twice
-     */
+    /** Creates a group of routers that have not started. Their events must go through the group from now on. @param routers at least one, with unique names */
     public SyncGroup(List<VirtualRouter> routers) {
         this(routers, State.INITIALIZE);
     }
 
-    /**
-     * Of routers some of which may run already, after a reload; {@link #start} starts the others.
-     *
-     * @param former the state of the group whose place this one takes
-     */
+    /** Creates a group after a reload, when some routers may be running; {@link #start} starts the others. @param former the state of the group that this one replaces */
     public SyncGroup(List<VirtualRouter> routers, State former) {
         state = former;
-        Check.argument(!routers.isEmpty(), "a group has a member");
+        Check.argument(!routers.isEmpty(), "a group requires at least one member");
         for (VirtualRouter router : routers) {
             router.becomeMember();
             Check.argument(
-                    members.put(router.config().name(), router) == null, "a member is there twice");
+                    members.put(router.config().name(), router) == null, "duplicate member");
         }
     }
 
-    /**
-     * An event of one member.
-     *
-     * @throws IllegalArgumentException for start and stop, which are events of all
-     */
+    /** Handles an event for one member. @throws IllegalArgumentException for startup and shutdown, which apply to the whole group */
     public List<GroupEffect> on(String member, Event event, long nowNs) {
         VirtualRouter router = members.get(member);
         Check.argument(router != null, "no such member");
         boolean ofAll = event instanceof Event.Startup || event instanceof Event.Shutdown;
-        Check.argument(!ofAll, "a group starts and stops as one");
+        Check.argument(!ofAll, "startup and shutdown apply to the whole group");
         Check.present(router, "member").handle(event, nowNs);
         return settle(nowNs);
     }
 
-    /** An event of all members: start, stop, or what the group as a whole watches. */
+    /** Handles an event for all members: startup, shutdown or a change of an item that the group tracks. */
     public List<GroupEffect> onAll(Event event, long nowNs) {
-        imposeWorst(nowNs); // else the first would start before the last is known to be in fault
+        // Otherwise the first member could start before a fault of the last is known.
+        imposeWorst(nowNs);
         for (VirtualRouter router : members.values()) {
             router.handle(event, nowNs);
         }
         return settle(nowNs);
     }
 
-    /**
-     * Starts the members that do not run yet. Where all the others are Master, these become it as
-     * soon as they may run: a group that grows does not give up what it holds.
-     */
+    /** Starts the members that are not running. If all others are Master, the new members become Master as soon as they are ready, so that adding a member does not cause a failover. */
     public List<GroupEffect> start(long nowNs) {
         List<VirtualRouter> waiting =
                 members.values().stream().filter(each -> each.state() == State.INITIALIZE).toList();
@@ -104,14 +72,14 @@ public final class SyncGroup {
         return settle(nowNs);
     }
 
-    /** Lets the members go: each is alone again, and stays what it is until its next event. */
+    /** Releases the members. Each keeps its state until its next event. */
     public void dissolve(long nowNs) {
         members.values().forEach(each -> each.leaveGroup(nowNs));
         members.clear();
         joining.clear();
     }
 
-    /** That of all members. */
+    /** Returns the state shared by all members. */
     public State state() {
         return state;
     }
@@ -146,12 +114,12 @@ public final class SyncGroup {
         }
     }
 
-    /** All but those that join and still wait; at least one, for somebody was there before. */
+    /** Returns the members that are not waiting to join. There is always at least one. */
     private Stream<VirtualRouter> settled() {
         return members.values().stream().filter(each -> !joining.contains(each));
     }
 
-    /** Those that wait no longer are members like the others, and Master if those are. */
+    /** Admits joining members that are ready, and promotes them if the group is Master. */
     private void letIn(long nowNs) {
         boolean hold = settled().allMatch(each -> each.state() == State.MASTER);
         List<VirtualRouter> ready =
@@ -172,7 +140,7 @@ public final class SyncGroup {
         }
     }
 
-    /** Gathers the effects; returns the members that heard a lower Master. */
+    /** Collects the members' effects and returns the members that received a lower-priority advert. */
     private Set<String> collect(List<GroupEffect> effects) {
         Set<String> told = new HashSet<>();
         for (Map.Entry<String, VirtualRouter> member : members.entrySet()) {
@@ -186,7 +154,7 @@ public final class SyncGroup {
         return told;
     }
 
-    /** A lower Master holds, and told the neighbours of, the addresses of all members. */
+    /** Announces the other members' addresses too, because a lower-priority Master has held and announced those of the whole group. */
     private void repairCachesBut(Set<String> told, long nowNs) {
         for (Map.Entry<String, VirtualRouter> member : members.entrySet()) {
             if (!told.contains(member.getKey())) {

@@ -2,14 +2,14 @@ package io.aplomb.vip.vrrp.router;
 
 /** The timers of a virtual router. At most one of each kind runs. */
 public enum Timer {
-    /** BACKUP: the Master has been silent for too long (Active_Down_Timer). */
+    /** BACKUP: no advert arrived from the Master in time (Active_Down_Timer). */
     MASTER_DOWN,
     /** MASTER: the next advert is due (Adver_Timer). */
     ADVERT,
-    /** MASTER: neighbours are told a second time after taking over. */
+    /** MASTER: the second burst of announcements after a takeover is due. */
     ANNOUNCE_AGAIN,
-    /** MASTER: neighbours are told a second time after a lower Master was heard. */
+    /** MASTER: the second burst of announcements after a lower-priority advert is due. */
     ANNOUNCE_AFTER_LOWER,
-    /** MASTER: neighbours are reminded. */
+    /** MASTER: the periodic refresh of the announcements is due. */
     ANNOUNCE_REFRESH
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The running timers; every change becomes an effect, no change does not. */
+/** Running timers of a router. Emits an effect only when a deadline actually changes. */
 final class Timers {
 
     private final Map<Timer, Long> deadlinesNs = new EnumMap<>(Timer.class);
@@ -32,9 +32,7 @@ final class Timers {
         List.of(Timer.values()).forEach(this::cancel);
     }
 
-    /**
-     * Whether it really is due: an expiry may cross with a change of the timer. A due one is over.
-     */
+    /** Removes the timer and returns true if it is due. An expiry event may be stale because the timer was changed meanwhile. */
     boolean expire(Timer timer, long nowNs) {
         Long deadline = deadlinesNs.get(timer);
         if (deadline == null || deadline > nowNs) {
@@ -44,12 +42,12 @@ final class Timers {
         return true;
     }
 
-    /** When it is due; {@link Long#MAX_VALUE} when it does not run. */
+    /** Returns the timer's deadline, or {@link Long#MAX_VALUE} if it is not running. */
     long deadlineNs(Timer timer) {
         return deadlinesNs.getOrDefault(timer, Long.MAX_VALUE);
     }
 
-    /** When the first of them is due; {@link Long#MAX_VALUE} when none runs. */
+    /** Returns the earliest deadline, or {@link Long#MAX_VALUE} if no timer is running. */
     long nextNs() {
         long next = Long.MAX_VALUE;
         for (long deadline : deadlinesNs.values()) {

@@ -8,37 +8,7 @@ import io.aplomb.vip.vrrp.wire.Vrrp;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One virtual router: events and the time in, effects out. No socket, thread or clock in here; for
- * one thread. The states are drawn at {@link State}.
- *
- * <h2>Election (RFC 9568 section 6.4)</h2>
- *
- * A Backup arms the Master down timer with every advert it accepts: one of at least its own
- * priority, or any when it does not preempt. A lower one it lets pass, so that its timer runs out.
- * The better its priority the sooner, by Skew_Time. A Master that hears a better one, or an equal
- * one with the higher address, yields at once. One that hears a lower one stays, tells it so
- * (section 1.2, change 5) and repairs the neighbours' caches.
- *
- * <h2>Beyond the RFC, as keepalived</h2>
- *
- * The effective priority follows what is watched and takes the place of the RFC's Priority
- * everywhere. {@code preempt_delay} leaves a lower Master in peace for a while from the first time
- * it is heard; then the Master down timer runs. A fault is left through BACKUP.
- *
- * <h2>Handing over</h2>
- *
- * A person has the Master hand over: it resigns, and stays back long enough for any Backup, also
- * one that missed the resignation. Whoever takes over is left in peace as long as it lasts,
- * whatever its priority, or the addresses would come back at once. Where nobody does, this router
- * is Master again.
- *
- * <h2>Late machines</h2>
- *
- * Adverts are due at whole multiples of the interval after the first, not of when the last one went
- * out, so that they do not drift. A machine that was stopped sends one at once and starts a new
- * row.
- */
+/** State machine of one virtual router. It takes events and the current time and returns effects, and uses no sockets, threads or clocks. Not thread-safe. See {@link State} for the diagram. <h2>Election (RFC 9568 section 6.4)</h2> <p>A Backup restarts the Master down timer on every advert that it accepts: one with at least its own priority, or any advert if preemption is off. It ignores lower-priority adverts, so the timer expires; Skew_Time makes that happen sooner for a higher priority. A Master yields immediately to a higher priority, or to an equal priority from a higher address. On a lower-priority advert it stays Master, answers with an advert (section 1.2, change 5) and announces the addresses again. <h2>keepalived extensions</h2> <p>The effective priority depends on the tracked items and replaces the RFC's Priority everywhere. With {@code preempt_delay}, a Backup accepts a lower-priority Master for that long after its first advert and then lets the timer expire. A router leaves FAULT through BACKUP. <h2>Manual handover</h2> <p>On an operator's request the Master resigns and waits long enough for any Backup to take over, even one that missed the resignation. It does not preempt the new Master, whatever its priority, because the addresses would otherwise move straight back. If no router takes over, it becomes Master again. <h2>Advert timing</h2> <p>Adverts are due at whole multiples of the interval after the first one, so they do not drift. After a pause of the machine, the router sends one immediately and restarts the schedule. */
 public final class VirtualRouter {
 
     private static final long UNSET = Long.MIN_VALUE;
@@ -66,12 +36,12 @@ public final class VirtualRouter {
     private Standing imposed = Standing.READY;
     private boolean wantsMaster;
 
-    /** Whether a person had it hand over since it was Master. */
+    /** Progress of a manual handover since this router was last Master. */
     private enum Aside {
         NO,
-        /** Nobody has taken over yet. */
+        /** No other router has taken over yet. */
         WAITING,
-        /** Somebody has. */
+        /** Another router has taken over. */
         TAKEN
     }
 
@@ -83,14 +53,9 @@ public final class VirtualRouter {
         master = new MasterWatch(config.wire().version(), config.wire().interval().ns());
     }
 
-    /**
-     * Takes an event.
-     *
-     * @param nowNs on a clock that does not go back
-     * @throws IllegalStateException for a member of a group, whose events go to the group
-     */
+    /** Handles an event and returns the resulting effects. @param nowNs the time on a monotonic clock @throws IllegalStateException for a member of a sync group, whose events must go to the group */
     public List<Effect> on(Event event, long nowNs) {
-        Check.state(!grouped, "events of a member go to its group");
+        Check.state(!grouped, "events for a member must go to its sync group");
         handle(event, nowNs);
         return drain();
     }
@@ -103,7 +68,7 @@ public final class VirtualRouter {
         return config;
     }
 
-    /** When the first timer is due, for a shell that keeps no timers; MAX_VALUE when none runs. */
+    /** Returns the earliest timer deadline, or MAX_VALUE if none, for callers that keep no timers themselves. */
     public long nextTimerNs() {
         return timers.nextNs();
     }
@@ -125,14 +90,14 @@ public final class VirtualRouter {
                 counters.snapshot());
     }
 
-    // What the group calls; a router without one does the same by itself.
+    // Called by SyncGroup. A router outside a group performs these steps itself.
 
     void becomeMember() {
-        Check.state(!grouped, "a router is a member of one group");
+        Check.state(!grouped, "the router already belongs to a sync group");
         grouped = true;
     }
 
-    /** It goes on alone, and stays what it is until its next event. */
+    /** Detaches the router from its group. It keeps its state until the next event. */
     void leaveGroup(long nowNs) {
         grouped = false;
         imposed = Standing.READY;
@@ -190,23 +155,20 @@ public final class VirtualRouter {
         return wantsMaster;
     }
 
-    /** The worst standing among the members, which is that of all. */
+    /** Applies the group's readiness, which is the worst among its members. */
     void impose(Standing worst, long nowNs) {
         imposed = worst;
         settle(nowNs);
     }
 
-    /** All members want it. */
+    /** Becomes Master because all members are eligible. */
     void promote(long nowNs) {
         if (state == State.BACKUP) {
             becomeMaster(nowNs);
         }
     }
 
-    /**
-     * Another member yielded. It goes without a word, for whoever took that member over takes this
-     * one too; a resignation would call a third router in.
-     */
+    /** Steps down because another member yielded. Sends no priority 0 advert: the router that took over that member takes this one too, and a resignation would trigger a third router. */
     void stepDown(long nowNs) {
         if (state == State.MASTER) {
             role.end(self(), false);
@@ -214,16 +176,16 @@ public final class VirtualRouter {
         }
     }
 
-    /** Another member heard a lower Master. */
+    /** Announces the addresses again because another member received a lower-priority advert. */
     void repairCaches(long nowNs) {
         if (state == State.MASTER) {
             role.repairCaches(self(), nowNs);
         }
     }
 
-    // Events of any state.
+    // Events handled in any state.
 
-    /** RFC 9568 section 6.4.1. What a killed predecessor left behind goes first. */
+    /** Starts the router (RFC 9568 section 6.4.1), first removing addresses that a killed predecessor left behind. */
     private void startup(long nowNs) {
         if (started) {
             return;
@@ -235,7 +197,7 @@ public final class VirtualRouter {
         settle(nowNs);
     }
 
-    /** RFC 9568 sections 6.4.2 and 6.4.3. */
+    /** Stops the router (RFC 9568 sections 6.4.2 and 6.4.3). */
     private void shutdown(long nowNs) {
         if (!started) {
             return;
@@ -256,14 +218,15 @@ public final class VirtualRouter {
     private void link(boolean up, long nowNs) {
         watch.link(up);
         if (up && started) {
-            // The interface may be a new one of the same name, which has joined nothing.
+            // The interface may have been recreated under the same name, without multicast
+            // memberships.
             joinMulticast();
         }
         settle(nowNs);
     }
 
     private void reload(RouterConfig next, long nowNs) {
-        Check.argument(config.continues(next), "another virtual router");
+        Check.argument(config.continues(next), "the configuration is for a different virtual router");
         Self former = self();
         config = next;
         election = next.election().honoured();
@@ -281,7 +244,7 @@ public final class VirtualRouter {
         }
     }
 
-    /** What is watched, or how much it counts, may have changed. */
+    /** Recomputes priority and faults after the tracked items or their weights may have changed. */
     private void judge(long nowNs) {
         watch.judge(config);
         int before = priority;
@@ -297,7 +260,7 @@ public final class VirtualRouter {
         settle(nowNs);
     }
 
-    /** Enters and leaves FAULT, and ends the wait after the start. */
+    /** Enters or leaves FAULT, and leaves INITIALIZE once the router is ready. */
     private void settle(long nowNs) {
         if (!started) {
             return;
@@ -327,7 +290,7 @@ public final class VirtualRouter {
         enter(State.FAULT, nowNs);
     }
 
-    /** RFC 9568 section 6.4.1: the owner is Master at once, others listen first. */
+    /** Enters the election (RFC 9568 section 6.4.1): the address owner becomes Master immediately, other routers start as Backup. */
     private void elect(long nowNs) {
         boolean atOnce = election.isOwner() && election.startAsMaster();
         if (atOnce && !grouped) {
@@ -394,7 +357,7 @@ public final class VirtualRouter {
         armMasterDown();
     }
 
-    /** keepalived's {@code preempt_delay}, counted from the first advert of a lower Master. */
+    /** Returns whether keepalived's {@code preempt_delay} is still running. It starts at the first advert from a lower-priority Master. */
     private boolean leavesInPeace(long nowNs) {
         return election.preemptDelayNs() > 0 && (preemptAtNs == UNSET || nowNs < preemptAtNs);
     }
@@ -411,7 +374,7 @@ public final class VirtualRouter {
         if (wantsMaster) {
             return;
         }
-        // One interval more than any other Backup waits that heard nothing since the last advert.
+        // After a handover, wait one interval longer than a Backup that missed the resignation.
         int adverts = election.downAdverts() + (aside == Aside.WAITING ? 1 : 0);
         timers.set(Timer.MASTER_DOWN, master.deadlineNs(priority, adverts));
     }

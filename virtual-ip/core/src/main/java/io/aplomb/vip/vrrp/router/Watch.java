@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a router knows of itself: link, source address, things watched. */
+/** Local health of a router: link state, source address and status of the tracked items. */
 final class Watch {
 
     private final Map<String, TrackStatus> statuses = new HashMap<>();
@@ -34,7 +34,7 @@ final class Watch {
         source = address;
     }
 
-    /** Remembers the status of an item watched and forgets that of others. */
+    /** Records the status of an item, unless the router does not track it. */
     void tracked(RouterConfig config, String item, TrackStatus status) {
         if (config.tracked().stream().map(TrackedItem::name).anyMatch(item::equals)) {
             statuses.put(item, status);
@@ -67,7 +67,7 @@ final class Watch {
         return verdict.unknown().isEmpty() ? Standing.READY : Standing.WAITING;
     }
 
-    /** For people: what is wrong. */
+    /** Returns the causes of the fault state, for display. */
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         if (!linkUp) {

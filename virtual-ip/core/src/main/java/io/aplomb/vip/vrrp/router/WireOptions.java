@@ -12,15 +12,7 @@ import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * What the adverts of a virtual router look like.
- *
- * @param interval must fit the version
- * @param authentication none in version 3
- * @param sendChecksum of version 3 over IPv4
- * @param acceptChecksums likewise; not empty
- * @param strict keepalived's {@code vrrp_strict}
- */
+/** Format, delivery and validation options for a virtual router's adverts. @param interval must be representable in the version @param authentication must be none in version 3 @param sendChecksum the checksum style sent in version 3 over IPv4 @param acceptChecksums the checksum styles accepted in version 3 over IPv4; not empty @param strict keepalived's {@code vrrp_strict} */
 public record WireOptions(
         VrrpVersion version,
         AdvertInterval interval,
@@ -40,11 +32,7 @@ public record WireOptions(
         acceptChecksums = Set.copyOf(acceptChecksums);
     }
 
-    /**
-     * As keepalived by default: one second, no password, multicast, a pseudo-header under the
-     * checksum. Any checksum is accepted, because refusing one makes two Masters. Addresses are
-     * checked as the RFC of the version wants it.
-     */
+    /** Returns keepalived's defaults: one second, no password, multicast, and a checksum with pseudo-header. All checksum styles are accepted, because rejecting one would result in two Masters. Addresses are checked as the version's RFC specifies. */
     public static WireOptions of(VrrpVersion version, boolean v6) {
         return new WireOptions(
                 version,

@@ -1,6 +1,4 @@
-/**
- * The state machine of a virtual router and of groups of them: events and the time in, effects out.
- */
+/** State machines for virtual routers and sync groups. They take events and the current time and return effects. */
 @NullMarked
 package io.aplomb.vip.vrrp.router;
 

@@ -2,15 +2,7 @@ package io.aplomb.vip.vrrp.track;
 
 import io.aplomb.base.Check;
 
-/**
- * Turns the number of processes that run into up and down: keepalived's {@code quorum}, {@code
- * quorum_max}, {@code fork_delay} and {@code terminate_delay}. For one thread.
- *
- * <p>Up is a number from the least to the most. The very first number counts at once. After that a
- * change that a new process made has to last for the fork delay, one that an ended process made for
- * the terminate delay: so that the copies a process makes of itself, and a restart, are passed over
- * (manual, "VRRP track processes"). A number on the other side in between begins anew.
- */
+/** Derives an up or down status from the number of running processes, using keepalived's {@code quorum}, {@code quorum_max}, {@code fork_delay} and {@code terminate_delay}. Not thread-safe. <p>The status is up while the count is between the minimum and the maximum. The first count takes effect immediately. After that, a change caused by a new process must persist for the fork delay, and one caused by an exit for the terminate delay, so that short-lived forks and restarts are ignored (keepalived manual, "VRRP track processes"). The delay is cancelled if the count reverts meanwhile. */
 public final class ProcessQuorum {
 
     private final int least;
@@ -21,26 +13,17 @@ public final class ProcessQuorum {
     private int count;
     private long dueNs = Long.MAX_VALUE;
 
-    /**
-     * Starts with nothing known.
-     *
-     * @param least processes for up, at least 0
-     * @param most processes for up, no fewer than the least
-     */
+    /** Creates a quorum with unknown status. @param least minimum process count, at least 0 @param most maximum process count, not less than the minimum */
     public ProcessQuorum(int least, int most, long forkDelayNs, long terminateDelayNs) {
-        Check.argument(least >= 0 && least <= most, "a quorum is 0 <= least <= most");
-        Check.argument(forkDelayNs >= 0 && terminateDelayNs >= 0, "a delay is not negative");
+        Check.argument(least >= 0 && least <= most, "quorum must satisfy 0 <= minimum <= maximum");
+        Check.argument(forkDelayNs >= 0 && terminateDelayNs >= 0, "delays must not be negative");
         this.least = least;
         this.most = most;
         this.forkDelayNs = forkDelayNs;
         this.terminateDelayNs = terminateDelayNs;
     }
 
-    /**
-     * So many processes run now.
-     *
-     * @return whether the status changed
-     */
+    /** Records the current number of processes. @return whether the status changed */
     public boolean count(int processes, long nowNs) {
         boolean more = processes > count;
         count = processes;
@@ -58,11 +41,7 @@ public final class ProcessQuorum {
         return expire(nowNs);
     }
 
-    /**
-     * Lets a change count whose delay is over.
-     *
-     * @return whether the status changed
-     */
+    /** Applies a pending change if its delay has elapsed. @return whether the status changed */
     public boolean expire(long nowNs) {
         if (dueNs == Long.MAX_VALUE || nowNs - dueNs < 0) {
             return false;
@@ -72,7 +51,7 @@ public final class ProcessQuorum {
         return true;
     }
 
-    /** When {@link #expire} may change something; {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #expire} should next be called, or {@link Long#MAX_VALUE} if no change is pending. */
     public long dueNs() {
         return dueNs;
     }

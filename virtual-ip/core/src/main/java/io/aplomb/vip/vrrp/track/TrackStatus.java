@@ -1,21 +1,21 @@
 package io.aplomb.vip.vrrp.track;
 
-/** What is known of something watched. */
+/** Status of a tracked item. */
 public sealed interface TrackStatus {
 
-    /** Nobody has looked yet. */
+    /** The item has not been checked yet. */
     TrackStatus UNKNOWN = new Unknown();
 
     TrackStatus UP = new Up();
     TrackStatus DOWN = new Down();
 
-    /** Not looked at yet: neither good nor bad. */
+    /** Not checked yet, so neither up nor down. */
     record Unknown() implements TrackStatus {}
 
-    /** A script succeeds, an interface is up, a process runs. */
+    /** The script succeeds, the interface is up or the process is running. */
     record Up() implements TrackStatus {}
 
-    /** The opposite. */
+    /** The script fails, the interface is down or the process is not running. */
     record Down() implements TrackStatus {}
 
     /** The number read from a file. */

@@ -2,23 +2,13 @@ package io.aplomb.vip.vrrp.track;
 
 import io.aplomb.base.Check;
 
-/**
- * Something a virtual router watches, and how much it counts: keepalived's {@code track_script},
- * {@code track_interface}, {@code track_process}, {@code track_file}, {@code track_bfd}.
- *
- * @param name unique among the items of one router
- * @param weight 0: while it is down the router is in fault. Positive: added to the priority while
- *     it is up. Negative: added, and so taken away, while it is down. Of a file: what its number is
- *     multiplied by.
- * @param reverse turns the sign of what the weight adds, and with weight 0 which of up and down is
- *     the fault
- */
+/** Item that a virtual router tracks, with its weight: keepalived's {@code track_script}, {@code track_interface}, {@code track_process}, {@code track_file} or {@code track_bfd}. @param name unique among the items of one router @param weight if 0, the router is in the fault state while the item is down; a positive weight is added to the priority while it is up, a negative one while it is down; for a file, the multiplier of its value @param reverse inverts the sign of the weight's effect or, with weight 0, makes up the fault condition */
 public record TrackedItem(Kind kind, String name, int weight, boolean reverse) {
 
-    /** The greatest weight of anything but a file. */
+    /** Maximum absolute weight, except for files. */
     public static final int MAX_WEIGHT = 254;
 
-    /** What is watched. */
+    /** Type of a tracked item. */
     public enum Kind {
         SCRIPT,
         INTERFACE,
@@ -26,25 +16,25 @@ public record TrackedItem(Kind kind, String name, int weight, boolean reverse) {
         /** A file that holds a number. */
         FILE,
         BFD,
-        /** This program's own proxy. */
+        /** Aplomb's own proxy. */
         PROXY
     }
 
     public TrackedItem {
         Check.argument(
-                kind == Kind.FILE || Math.abs(weight) <= MAX_WEIGHT, "a weight is -254 to 254");
+                kind == Kind.FILE || Math.abs(weight) <= MAX_WEIGHT, "weight must be -254 to 254");
     }
 
     public static TrackedItem script(String name, int weight) {
         return new TrackedItem(Kind.SCRIPT, name, weight, false);
     }
 
-    /** Whether its failure is a fault rather than a matter of priority. */
+    /** Returns whether a failure causes the fault state instead of changing the priority. */
     public boolean faults() {
         return weight == 0;
     }
 
-    /** The same item with the other sense. */
+    /** Returns a copy with {@code reverse} toggled. */
     public TrackedItem reversed() {
         return new TrackedItem(kind, name, weight, !reverse);
     }

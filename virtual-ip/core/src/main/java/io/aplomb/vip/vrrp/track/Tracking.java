@@ -5,44 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * keepalived's rule of weights. Pure.
- *
- * <p>Effective priority = base + the sum over the weighted items, kept within 1 to 254. An item
- * adds a positive weight while it is up and a negative one while it is down, nothing otherwise and
- * nothing while it is unknown; {@code reverse} turns the sign of what it adds. An item of weight 0
- * adds nothing: it is a fault while down, or while up when reversed. Priority 255 belongs to the
- * owner of the addresses; no weight changes or reaches it.
- *
- * <p>A file adds its number times its weight. Less than -253 is a fault, more than 253 counts as
- * 253. With weight 0 any number but 0 is a fault.
- *
- * <p>Seen on keepalived 2.2.7: base 100 with {@code weight 200} up is 254; with {@code weight -200}
- * down 1; with {@code weight 5 reverse} up 95, down 100; with {@code weight -5 reverse} up 100,
- * down 105.
- */
+/** Pure functions that implement keepalived's tracking weights. <p>The effective priority is the base priority plus the effects of all weighted items, clamped to 1 to 254. An item adds a positive weight while it is up and a negative weight while it is down, and nothing otherwise or while unknown; {@code reverse} inverts the sign. An item with weight 0 adds nothing but causes a fault while down, or while up if reversed. Priority 255 is reserved for the address owner: weights neither change nor reach it. <p>A file adds its value multiplied by its weight. A product below -253 is a fault, and one above 253 counts as 253. With weight 0, any non-zero value is a fault. <p>Observed in keepalived 2.2.7 with base 100: {@code weight 200} gives 254 when up; {@code weight -200} gives 1 when down; {@code weight 5 reverse} gives 95 when up and 100 when down; {@code weight -5 reverse} gives 100 when up and 105 when down. */
 public final class Tracking {
 
     public static final int MIN_PRIORITY = 1;
     public static final int MAX_PRIORITY = 254;
     public static final int OWNER_PRIORITY = 255;
 
-    /** Beyond this what a file says is no longer a matter of priority. */
+    /** Maximum absolute effect of a file on the priority. */
     private static final int MAX_FILE_EFFECT = 253;
 
     private Tracking() {}
 
-    /**
-     * Judges the items.
-     *
-     * @param basePriority as configured, 1 to 255
-     * @param status what is known of the item of that name
-     */
+    /** Computes the effective priority and the faults. @param basePriority the configured priority, 1 to 255 @param status returns the status of the named item */
     public static Verdict judge(
             int basePriority, List<TrackedItem> items, Function<String, TrackStatus> status) {
         Check.argument(
                 basePriority >= MIN_PRIORITY && basePriority <= OWNER_PRIORITY,
-                "a priority is 1 to 255");
+                "priority must be 1 to 255");
         List<String> faults = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         long sum = basePriority;
@@ -62,17 +42,12 @@ public final class Tracking {
         return new Verdict(priority, faults, unknown);
     }
 
-    /**
-     * The items that count for a member of a sync group. Members must agree on who is Master, so
-     * keepalived leaves out a member's own weighted items, unless the group has {@code
-     * sync_group_tracking_weight} or {@code global_tracking}. Those of weight 0 stay: a fault of
-     * one is a fault of all.
-     */
+    /** Returns the items that apply to a member of a sync group. Members must agree on the Master, so keepalived ignores a member's own weighted items unless the group has {@code sync_group_tracking_weight} or {@code global_tracking}. Items with weight 0 remain, because one member's fault applies to all. */
     public static List<TrackedItem> ofMember(List<TrackedItem> items, boolean weightsAllowed) {
         return weightsAllowed ? items : items.stream().filter(TrackedItem::faults).toList();
     }
 
-    /** What the item adds to the priority. */
+    /** Returns the amount that the item adds to the priority. */
     static long effect(TrackedItem item, TrackStatus status) {
         long sign = item.reverse() ? -1 : 1;
         return switch (status) {

@@ -2,13 +2,7 @@ package io.aplomb.vip.vrrp.track;
 
 import java.util.List;
 
-/**
- * What all items together mean for a router.
- *
- * @param priority the effective one: 255 of an address owner, else 1 to 254
- * @param faults the names of the items whose state puts the router in fault
- * @param unknown the names of those that may do so, and of which nothing is known yet
- */
+/** Combined effect of all tracked items on a router. @param priority the effective priority: 255 for the address owner, otherwise 1 to 254 @param faults names of the items that cause the fault state @param unknown names of the items that could cause it and have no result yet */
 public record Verdict(int priority, List<String> faults, List<String> unknown) {
     public Verdict {
         faults = List.copyOf(faults);

@@ -1,4 +1,4 @@
-/** What a router watches, and what it makes of it: priority, fault, advice about both. */
+/** Tracked items and their effect on a router's priority and fault state. */
 @NullMarked
 package io.aplomb.vip.vrrp.track;
 

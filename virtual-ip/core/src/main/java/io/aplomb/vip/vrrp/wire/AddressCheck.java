@@ -1,17 +1,11 @@
 package io.aplomb.vip.vrrp.wire;
 
-/**
- * What becomes of an advert that names other addresses than configured here (RFC 9568 section 7.1:
- * MAY verify, SHOULD log).
- */
+/** Handling of an advert whose addresses differ from the configured ones (RFC 9568 section 7.1: MAY verify, SHOULD log). */
 public enum AddressCheck {
-    /**
-     * It is refused, as RFC 3768 section 7.1 and keepalived do. While the addresses of two routers
-     * differ, both are Master.
-     */
+    /** Discard the advert, as RFC 3768 section 7.1 and keepalived do. Two routers with different addresses then both become Master. */
     REFUSE,
-    /** It counts, and the difference is remarked, as RFC 9568 does. */
+    /** Accept the advert and log the difference, as in RFC 9568. */
     REMARK,
-    /** Nobody looks; keepalived's {@code skip_check_adv_addr} for a Master already checked. */
+    /** Do not compare the addresses: keepalived's {@code skip_check_adv_addr} for a Master that was already checked. */
     SKIP
 }

@@ -5,16 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a virtual router expects of the adverts of its peers.
- *
- * @param interval the one configured here
- * @param addresses those configured here; the order does not matter
- * @param checksums which are accepted in version 3 over IPv4
- * @param strict keepalived's {@code vrrp_strict}: also the checks that make matters worse
- * @param addressOwner whether this router has priority 255
- * @param ownAddress what we send from, or null while there is none
- */
+/** Rules by which a virtual router validates incoming adverts. @param interval the configured interval @param addresses the configured addresses, in any order @param checksums the styles accepted in version 3 over IPv4 @param strict keepalived's {@code vrrp_strict}: also apply the RFC checks that can prolong a conflict @param addressOwner whether this router has priority 255 @param ownAddress this router's source address, or null if it has none */
 public record AdvertPolicy(
         VrrpVersion version,
         int vrid,

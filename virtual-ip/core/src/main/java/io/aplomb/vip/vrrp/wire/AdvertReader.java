@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads one datagram: the checks of RFC 9568 section 7.1 and RFC 3768 section 7.1, the first failed
- * one named. Each check is a method that returns why not, or null.
- */
+/** Parser and validator for one advert. Applies the checks of RFC 9568 section 7.1 and RFC 3768 section 7.1 and reports the first that fails. Each check method returns the reason for rejection, or null. */
 public final class AdvertReader {
 
     private static final int V3_INTERVAL_BITS = 0x0FFF;
@@ -34,7 +31,7 @@ public final class AdvertReader {
         payload = ByteBuffer.wrap(datagram.payload());
     }
 
-    /** Never throws, whatever the octets are. */
+    /** Parses and validates a datagram. Never throws for malformed input. */
     public static Reading read(Datagram datagram, AdvertPolicy policy) {
         return new AdvertReader(datagram, policy).read();
     }
@@ -73,7 +70,7 @@ public final class AdvertReader {
         return new Accepted(advert, style, remarks);
     }
 
-    /** How it came: hop limit, destination, source. */
+    /** Checks hop limit, destination and source. */
     private @Nullable Refused travelled() {
         if (datagram.source().equals(policy.ownAddress())) {
             return refuse(Discard.OWN_SOURCE, datagram.source().toString());
@@ -116,7 +113,7 @@ public final class AdvertReader {
                 : null;
     }
 
-    /** Version, type, length, checksum. */
+    /** Checks version, type, length and checksum. */
     private @Nullable Refused wellFormed() {
         if (payload.limit() < Vrrp.HEADER_OCTETS) {
             return refuse(Discard.TRUNCATED, payload.limit(), Vrrp.HEADER_OCTETS);
@@ -182,7 +179,8 @@ public final class AdvertReader {
         if (policy.addressOwner() && octet(2) == Vrrp.PRIORITY_OWNER) {
             remarks.add(Remark.TWO_OWNERS);
         }
-        // RFC 9568 section 5.2.5: ignored. keepalived runs without addresses; so may its peer.
+        // RFC 9568 section 5.2.5 says to ignore an advert without addresses. keepalived can run
+        // without any, so accept one if none are configured here either.
         boolean none = octet(3) == 0 && !policy.addresses().isEmpty();
         return none ? refuse(Discard.NO_ADDRESSES, 0, policy.addresses().size()) : null;
     }
@@ -196,7 +194,7 @@ public final class AdvertReader {
             return refuse(Discard.AUTHENTICATION_MISMATCH, type, policy.authentication().type());
         }
         long data = payload.getLong(payload.limit() - Authentication.DATA_OCTETS);
-        // One comparison of the whole word takes the same time wherever the difference is.
+        // Comparing the password as one long takes constant time.
         if (policy.authentication() instanceof Authentication.Password(long expected)
                 && data != expected) {
             return refuse(Discard.AUTHENTICATION_FAILED, "from " + datagram.source());
@@ -232,7 +230,7 @@ public final class AdvertReader {
             return null;
         }
         remarks.add(Remark.ADDRESSES_DIFFER);
-        // RFC 3768 section 7.1: what the owner of the addresses sends counts nevertheless.
+        // RFC 3768 section 7.1: an advert from the address owner is accepted anyway.
         if (policy.addressCheck() == AddressCheck.REMARK || octet(2) == Vrrp.PRIORITY_OWNER) {
             return null;
         }

@@ -5,7 +5,7 @@ import io.aplomb.base.net.IpAddress;
 import java.nio.ByteBuffer;
 
 /**
- * Turns an advert into octets (RFC 9568 section 5.2, RFC 3768 section 5.3).
+ * Encoder for adverts (RFC 9568 section 5.2, RFC 3768 section 5.3).
  *
  * <pre>
  *  0               1               2               3
@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  * |v2: auth type  | v2: interval s| checksum                      |
  * |v3: 0  |    interval cs        |                               |
  * | addresses ...                                                 |
- * | v2: 8 octets of authentication data                           |
+ * | v2: 8 bytes of authentication data                            |
  * </pre>
  */
 public final class AdvertWriter {
@@ -22,22 +22,15 @@ public final class AdvertWriter {
 
     private AdvertWriter() {}
 
-    /**
-     * The payload of the IP packet, checksum included.
-     *
-     * @param source the address it will be sent from; goes into the checksum of version 3
-     * @param destination the address it will be sent to; likewise
-     * @param style which checksum a version 3 advert over IPv4 gets
-     * @throws IllegalArgumentException when source, destination and addresses differ in family
-     */
+    /** Returns the IP payload, including the checksum. @param source the source address, which the version 3 checksum may cover @param destination the destination address, which the version 3 checksum may cover @param style the checksum style for version 3 over IPv4 @throws IllegalArgumentException if source, destination and addresses differ in family */
     public static byte[] write(
             Advert advert, IpAddress source, IpAddress destination, ChecksumStyle style) {
-        Check.argument(source.v6() == destination.v6(), "source and destination of one family");
+        Check.argument(source.v6() == destination.v6(), "source and destination must be of one family");
         for (IpAddress address : advert.addresses()) {
-            Check.argument(address.v6() == source.v6(), "addresses of the family they are sent by");
+            Check.argument(address.v6() == source.v6(), "addresses must be of the source's family");
         }
         boolean v2 = advert.version() == VrrpVersion.V2;
-        Check.argument(!v2 || !source.v6(), "version 2 knows IPv4 only");
+        Check.argument(!v2 || !source.v6(), "version 2 supports only IPv4");
         int length =
                 Vrrp.HEADER_OCTETS
                         + advert.addresses().size() * Vrrp.addressOctets(source.v6())
@@ -63,7 +56,7 @@ public final class AdvertWriter {
         return out.putShort(CHECKSUM_OFFSET, (short) checksum).array();
     }
 
-    /** The sum of what a checksum covers beside the message itself. */
+    /** Returns the sum of the pseudo-header, or 0 if the checksum covers only the message. */
     static int covered(
             VrrpVersion version,
             IpAddress source,

@@ -1,21 +1,18 @@
 package io.aplomb.vip.vrrp.wire;
 
-/**
- * How adverts of version 2 are authenticated. RFC 3768 removed it because it protects from mistakes
- * only: the password travels in clear. keepalived's users have it everywhere. Version 3 has none.
- */
+/** Authentication of version 2 adverts. RFC 3768 removed it because the clear-text password only guards against misconfiguration, but keepalived configurations use it widely. Version 3 has none. */
 public sealed interface Authentication {
 
     /** No authentication; type 0. */
     None NONE = new None();
 
-    /** How many octets the field has (RFC 2338 section 5.3.10). */
+    /** Size of the authentication data field (RFC 2338 section 5.3.10). */
     int DATA_OCTETS = 8;
 
-    /** The number in the Auth Type field. */
+    /** Returns the value of the Auth Type field. */
     int type();
 
-    /** The field as one big-endian number. */
+    /** Returns the authentication data as one big-endian number. */
     long data();
 
     /** Type 0; the field is zero when sent, ignored when received. */
@@ -31,11 +28,7 @@ public sealed interface Authentication {
         }
     }
 
-    /**
-     * A plain password, keepalived's {@code auth_type PASS}; type 1.
-     *
-     * @param data the octets of the password, filled with zeros at its end
-     */
+    /** Clear-text password, keepalived's {@code auth_type PASS}; type 1. @param data the password bytes, padded with trailing zeros */
     record Password(long data) implements Authentication {
         @Override
         public int type() {
@@ -49,10 +42,7 @@ public sealed interface Authentication {
         }
     }
 
-    /**
-     * The password of these octets. Those after the eighth are left out, as keepalived does; see
-     * {@link #isCut}.
-     */
+    /** Returns a password made of the first eight bytes, truncating as keepalived does; see {@link #isCut}. */
     static Password password(byte[] octets) {
         long data = 0;
         for (int i = 0; i < DATA_OCTETS; i++) {
@@ -61,7 +51,7 @@ public sealed interface Authentication {
         return new Password(data);
     }
 
-    /** Whether {@link #password} would lose some of these octets. */
+    /** Returns whether {@link #password} would truncate these bytes. */
     static boolean isCut(byte[] octets) {
         return octets.length > DATA_OCTETS;
     }

@@ -6,30 +6,18 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A packet of protocol 112 as the shell received it.
- *
- * @param hopLimit its TTL or hop limit on arrival, 0 to 255
- * @param payload what follows the IP header; not changed by anyone after this
- */
+/** Received packet of IP protocol 112. @param hopLimit the TTL or hop limit on arrival, 0 to 255 @param payload the data after the IP header, which must not be modified afterwards */
 public record Datagram(IpAddress source, IpAddress destination, int hopLimit, byte[] payload) {
 
     private static final int MIN_HEADER_OCTETS = 20;
     private static final int FRAGMENT_BITS = 0x3FFF;
 
-    /** Source and destination are of one family. */
+    /** Checks that source and destination are of one family. */
     public Datagram {
-        Check.argument(source.v6() == destination.v6(), "source and destination of one family");
+        Check.argument(source.v6() == destination.v6(), "source and destination must be of one family");
     }
 
-    /**
-     * Reads a whole IPv4 packet, which is what a raw IPv4 socket hands over (RFC 791 section 3.1).
-     * Null when it is cut short or padded, a fragment, or of another protocol: nothing of VRRP can
-     * be said about it.
-     *
-     * @param octets holds the packet from its first octet on
-     * @param length how many octets were received
-     */
+    /** Parses a complete IPv4 packet as delivered by a raw socket (RFC 791 section 3.1). Returns null if it is truncated, padded, a fragment or not VRRP. @param octets buffer that holds the packet at offset 0 @param length number of bytes received */
     public static @Nullable Datagram ofIpv4Packet(byte[] octets, int length) {
         Check.index(length, octets.length + 1);
         if (length < MIN_HEADER_OCTETS || octets[0] >>> 4 != 4) {
@@ -52,10 +40,7 @@ public record Datagram(IpAddress source, IpAddress destination, int hopLimit, by
                 Arrays.copyOfRange(octets, headerOctets, length));
     }
 
-    /**
-     * The virtual router the advert is about, so that the shell finds whom to give it to; 0, which
-     * is nobody's, when the payload has no such field.
-     */
+    /** Returns the VRID, by which the caller dispatches the packet, or the invalid VRID 0 if the payload is too short. */
     public int vrid() {
         return payload.length < 2 ? 0 : payload[1] & 0xFF;
     }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** How many adverts were discarded, by reason. For one thread. */
+/** Counts of discarded adverts by reason. Not thread-safe. */
 public final class DiscardCounters {
 
     private final long[] counts = new long[Discard.values().length];
@@ -17,7 +17,7 @@ public final class DiscardCounters {
         return counts[reason.ordinal()];
     }
 
-    /** A copy, all reasons in it. */
+    /** Returns a copy with an entry for every reason. */
     public Map<Discard, Long> snapshot() {
         Map<Discard, Long> copy = new EnumMap<>(Discard.class);
         for (Discard reason : Discard.values()) {

@@ -5,12 +5,12 @@ import io.aplomb.base.net.IpAddress;
 /** The 16-bit one's complement sum of RFC 1071. */
 final class InternetChecksum {
 
-    /** What an intact message sums to, its checksum included. */
+    /** Sum of a valid message, including its checksum field. */
     static final int INTACT = 0xFFFF;
 
     private InternetChecksum() {}
 
-    /** Adds the octets to a sum; an odd last octet counts as the upper half of a word. */
+    /** Adds bytes to a sum. An odd last byte is the upper half of a 16-bit value. */
     static int add(int sum, byte[] octets) {
         long total = sum;
         for (int i = 0; i < octets.length; i++) {
@@ -19,16 +19,13 @@ final class InternetChecksum {
         return fold(total);
     }
 
-    /**
-     * The sum of the pseudo-header: RFC 8200 section 8.1 for IPv6, RFC 9293 section 3.1 for IPv4.
-     * Both add the same words, for the zeros between them count nothing.
-     */
+    /** Returns the sum of the pseudo-header (RFC 8200 section 8.1 for IPv6, RFC 9293 section 3.1 for IPv4). One formula serves both, because zero padding does not change the sum. */
     static int pseudoHeader(IpAddress source, IpAddress destination, int messageOctets) {
         int sum = add(add(0, source.toBytes()), destination.toBytes());
         return fold((long) sum + messageOctets + Vrrp.PROTOCOL);
     }
 
-    /** The value of the checksum field for a message that sums to this with the field zero. */
+    /** Returns the checksum field for a message that has this sum while the field is zero. */
     static int field(int sum) {
         return ~sum & 0xFFFF;
     }

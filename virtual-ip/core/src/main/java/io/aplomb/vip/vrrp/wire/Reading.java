@@ -2,26 +2,16 @@ package io.aplomb.vip.vrrp.wire;
 
 import java.util.Set;
 
-/** What came of reading a datagram. */
+/** Result of parsing and validating a datagram. */
 public sealed interface Reading {
 
-    /**
-     * It is for the state machine.
-     *
-     * @param style the checksum it came with; {@link ChecksumStyle#PSEUDO_HEADER} over IPv6, {@link
-     *     ChecksumStyle#MESSAGE} in version 2. A peer that computes another one than we send cannot
-     *     hear us.
-     */
+    /** Valid advert, to be passed to the state machine. @param style the checksum style that matched: always {@link ChecksumStyle#PSEUDO_HEADER} over IPv6 and {@link ChecksumStyle#MESSAGE} in version 2. A peer whose style differs from the one sent may discard this router's adverts. */
     record Accepted(Advert advert, ChecksumStyle style, Set<Remark> remarks) implements Reading {
         public Accepted {
             remarks = Set.copyOf(remarks);
         }
     }
 
-    /**
-     * It is to be counted, logged with a limited rate, and forgotten.
-     *
-     * @param detail what was found and what was expected; never a password
-     */
+    /** Invalid advert, which the caller counts, logs with a rate limit and drops. @param detail the actual and expected values; never contains a password */
     record Refused(Discard reason, String detail) implements Reading {}
 }

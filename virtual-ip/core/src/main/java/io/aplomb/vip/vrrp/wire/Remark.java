@@ -1,11 +1,11 @@
 package io.aplomb.vip.vrrp.wire;
 
-/** What is wrong with an advert that counts all the same; worth a line in the log, rate-limited. */
+/** Anomaly in an accepted advert, to be logged with a rate limit. */
 public enum Remark {
-    /** Version 3: its interval is not ours, which the RFC calls unstable (section 7.1). */
+    /** Version 3: the interval differs from the configured one, which RFC 9568 section 7.1 describes as unstable. */
     INTERVAL_DIFFERS,
-    /** Its addresses are not ours (RFC 9568 section 7.1). */
+    /** The addresses differ from the configured ones (RFC 9568 section 7.1). */
     ADDRESSES_DIFFER,
-    /** Its sender owns the addresses, and so do we (RFC 9568 section 7.1, erratum 8298). */
+    /** Both the sender and this router are the address owner (RFC 9568 section 7.1, erratum 8298). */
     TWO_OWNERS
 }

@@ -3,13 +3,13 @@ package io.aplomb.vip.vrrp.wire;
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
 
-/** The constants of the protocol. */
+/** VRRP protocol constants. */
 public final class Vrrp {
 
     /** The IP protocol number (RFC 9568 section 5.1.1.4). */
     public static final int PROTOCOL = 112;
 
-    /** The TTL or hop limit of every multicast advert: proof that no router forwarded it. */
+    /** TTL or hop limit of every multicast advert, which proves that no router forwarded it. */
     public static final int HOP_LIMIT = 255;
 
     /** 224.0.0.18 (RFC 9568 section 5.1.1.2). */
@@ -24,7 +24,7 @@ public final class Vrrp {
     /** The priority of the router that owns the addresses (RFC 9568 section 5.2.4). */
     public static final int PRIORITY_OWNER = 255;
 
-    /** The octets before the addresses, in both versions. */
+    /** Size of the header before the addresses, in both versions. */
     static final int HEADER_OCTETS = 8;
 
     /** The only packet type (RFC 9568 section 5.2.2). */
@@ -36,26 +36,18 @@ public final class Vrrp {
 
     private Vrrp() {}
 
-    /** The multicast group of the family. */
+    /** Returns the multicast group for the address family. */
     public static IpAddress group(boolean v6) {
         return v6 ? GROUP_V6 : GROUP_V4;
     }
 
-    /**
-     * The six octets of the virtual router's MAC address (RFC 9568 section 7.3):
-     * 00-00-5E-00-01-{VRID} for IPv4, 00-00-5E-00-02-{VRID} for IPv6.
-     *
-     * @param vrid 1 to 255
-     */
+    /** Returns the virtual router's MAC address (RFC 9568 section 7.3): 00-00-5E-00-01-{VRID} for IPv4, 00-00-5E-00-02-{VRID} for IPv6. @param vrid 1 to 255 */
     public static byte[] virtualMac(boolean v6, int vrid) {
-        Check.argument(vrid >= 1 && vrid <= 255, "a virtual router id is 1 to 255");
+        Check.argument(vrid >= 1 && vrid <= 255, "virtual router ID must be 1 to 255");
         return new byte[] {0, 0, 0x5E, 0, (byte) (v6 ? 2 : 1), (byte) vrid};
     }
 
-    /**
-     * How many addresses an advert can carry without being cut in fragments: as many as the count
-     * field can name and one packet of that size can hold.
-     */
+    /** Returns the maximum number of addresses in an unfragmented advert, as limited by the MTU and the count field. */
     public static int maxAddresses(VrrpVersion version, boolean v6, int mtuOctets) {
         int overhead = (v6 ? IPV6_HEADER_OCTETS : IPV4_HEADER_OCTETS) + HEADER_OCTETS;
         if (version == VrrpVersion.V2) {

@@ -2,9 +2,9 @@ package io.aplomb.vip.vrrp.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** The two versions of VRRP in use. They do not understand each other. */
+/** The two VRRP versions in use, which are not interoperable. */
 public enum VrrpVersion {
-    /** RFC 3768: IPv4 only, intervals of whole seconds, a password nobody should rely on. */
+    /** RFC 3768: IPv4 only, intervals in whole seconds, and an insecure clear-text password. */
     V2(2),
     /** RFC 9568: IPv4 and IPv6, intervals of centiseconds. */
     V3(3);
@@ -15,12 +15,12 @@ public enum VrrpVersion {
         this.number = number;
     }
 
-    /** The number in the first four bits of an advert. */
+    /** Returns the value of an advert's 4-bit version field. */
     public int number() {
         return number;
     }
 
-    /** The version of that number, or null when it is none of these. */
+    /** Returns the version with this number, or null if it is unsupported. */
     public static @Nullable VrrpVersion ofNumber(int number) {
         return switch (number) {
             case 2 -> V2;

@@ -1,4 +1,4 @@
-/** VRRP advertisements as octets: RFC 9568, RFC 3768, and what keepalived makes of them. */
+/** Encoding, parsing and validation of VRRP advertisements according to RFC 9568 and RFC 3768, with keepalived's variations. */
 @NullMarked
 package io.aplomb.vip.vrrp.wire;
 

@@ -15,14 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Small configurations, given to this reader and to {@code keepalived -t}: what the one finds
- * nothing wrong with, the other must not either. keepalived's test fails on whatever it complains
- * of, so warnings count as complaints on this side too.
- */
+/** Differential test that gives small configurations to this parser and to {@code keepalived -t}, which must agree on their validity. keepalived's check fails on any complaint, so warnings count as failures here too. */
 final class BesideKeepalivedTest {
 
-    /** The interfaces need not be there; scripts run as somebody who may. */
+    /** Settings that allow missing interfaces and run scripts as a permitted user. */
     private static final String HEAD =
             """
             global_defs {
@@ -140,7 +136,7 @@ final class BesideKeepalivedTest {
 
     private boolean passes(String text) throws IOException, InterruptedException {
         Path file = folder.resolve("keepalived.conf");
-        // Only root may name another user.
+        // Only root may specify another user.
         String user = System.getProperty("user.name");
         String mine = text.replace("script_user root", "script_user " + user);
         Files.writeString(file, mine, StandardCharsets.UTF_8);

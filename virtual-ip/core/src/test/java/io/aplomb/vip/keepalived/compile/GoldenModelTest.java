@@ -23,17 +23,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Configurations, all that is said about them and the model they become; those of the course and of
- * the thesis among them. After a wanted change run with the environment variable {@code
- * APLOMB_GOLDEN_RECORD=true} and read the difference.
- */
+/** Golden tests of the diagnostics and model for a corpus of configurations, including those of the course and the thesis. After an intended change, run with {@code APLOMB_GOLDEN_RECORD=true} and review the diff. */
 final class GoldenModelTest {
 
     private static final Path CORPUS =
             Path.of("src/test/resources/io/aplomb/vip/keepalived/golden");
 
-    /** The script of the course, cut to what matters: it reads $3. */
+    /** The course's script, reduced to the relevant part: it reads $3. */
     private static final String NOTIFY_SCRIPT =
             """
             #!/bin/bash

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The table of keywords promises exactly what the compiler handles. */
+/** Tests that the keyword table lists exactly the keywords that the compiler handles. */
 final class HandledKeywordsTest {
 
     @ParameterizedTest

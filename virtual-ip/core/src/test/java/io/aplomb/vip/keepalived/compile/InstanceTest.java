@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What {@code vrrp_instance} means; the golden files show each keyword, this the rules. */
+/** Tests of the rules for {@code vrrp_instance}. The golden files cover the individual keywords. */
 final class InstanceTest {
 
     private static final long MS = 1_000_000L;
@@ -37,7 +37,7 @@ final class InstanceTest {
         assertThat(instance("advert_int 1.5").advertIntervalNs()).isEqualTo(2_000 * MS);
         assertThat(instance("version 3\nadvert_int 0.016").advertIntervalNs()).isEqualTo(20 * MS);
         assertThat(warnings(instance("A", "advert_int 0.3")))
-                .containsExactly("5: version 2 counts whole seconds: the interval is 1 s");
+                .containsExactly("5: version 2 supports only whole seconds: the interval is 1 s");
     }
 
     @Test
@@ -133,10 +133,10 @@ final class InstanceTest {
     void unicastKeyword_withoutPeers_isSaidWithItsPlace() {
         assertThat(warnings(instance("A", "unicast_peer { }")))
                 .containsExactly(
-                        "5: 'unicast_peer' without any unicast_peer: adverts go by multicast");
+                        "5: 'unicast_peer' without any unicast_peer: adverts are sent by multicast");
         assertThat(warnings(instance("A", "unicast_peer { nonsense }")))
                 .containsExactly(
-                        "5: 'unicast_peer' without any unicast_peer: adverts go by multicast");
+                        "5: 'unicast_peer' without any unicast_peer: adverts are sent by multicast");
         assertThat(warnings(instance("A", "unicast_peer { 10.0.0.9 min_ttl 9 max_ttl 3 }")))
                 .as("the peer is there; its limits are the error")
                 .isEmpty();
@@ -147,7 +147,7 @@ final class InstanceTest {
         assertThat(errors("vrrp_script s { interval 3 }\n" + instance("A", "track_script { s }")))
                 .containsExactly("1: vrrp_script 's' has no script");
         assertThat(errors("vrrp_script s { script \"\" }\n" + instance("A", "track_script { s }")))
-                .containsExactly("1: an empty program");
+                .containsExactly("1: the program name is empty");
         assertThat(
                         errors(
                                 "vrrp_script s { script /bin/kill -0 }\n"
@@ -164,7 +164,7 @@ final class InstanceTest {
                 .extracting(VirtualRoute::tracked)
                 .containsExactly(false, true);
         assertThat(warnings(instance("A", "virtual_routes {\nblackhole 10.7.0.0/16\n}")))
-                .containsExactly("6: a route without an interface is not watched");
+                .containsExactly("6: a route without an interface is not tracked");
     }
 
     @Test

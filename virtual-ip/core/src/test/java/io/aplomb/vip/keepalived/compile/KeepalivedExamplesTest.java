@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every {@code keepalived.conf} that the documentation shows loads as it stands. */
+/** Tests that every {@code keepalived.conf} in the documentation loads unmodified. */
 class KeepalivedExamplesTest {
 
     private static final String OPENING = "```keepalived";

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The script of the course reads $3 but is given one argument: it never does anything. */
+/** Tests based on the course's script, which reads $3 but receives one argument and therefore does nothing. */
 final class NotifyScriptCheckTest {
 
     private static List<String> warnings(String lines, String script) {
@@ -22,11 +22,11 @@ final class NotifyScriptCheckTest {
         assertThat(warnings("notify_master \"/etc/n.sh master\"", "#!/bin/sh\nSTATE=${3:-x}\n"))
                 .containsExactly(
                         "5: /etc/n.sh reads $3 but gets 1 argument from notify_master:"
-                                + " it will find nothing there");
+                                + " the parameter will be empty");
         assertThat(warnings("notify /etc/n.sh", "#!/usr/bin/env bash\necho $5\n"))
                 .containsExactly(
                         "5: /etc/n.sh reads $5 but gets 4 arguments from notify:"
-                                + " it will find nothing there");
+                                + " the parameter will be empty");
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The configurations of the course and of the thesis compile as they stand. */
+/** Tests that the configurations of the course and the thesis compile unmodified. */
 final class SeedConfigurationsTest {
 
     private static final String SUFFIX = ".keepalived.conf";

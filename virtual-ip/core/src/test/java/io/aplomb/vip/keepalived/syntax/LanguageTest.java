@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The language around the keywords: keepalived.conf(5), "Quoted strings" to "List blocks". */
+/** Tests of the general syntax: keepalived.conf(5), "Quoted strings" to "List blocks". */
 final class LanguageTest {
 
     private final Diagnostics diagnostics = new Diagnostics();
@@ -33,7 +33,7 @@ final class LanguageTest {
         return read(text, Map.of());
     }
 
-    /** Words divided by bars, blocks in braces, statements divided by semicolons. */
+    /** Renders a tree with bars between tokens, braces around blocks and semicolons between statements. */
     private static String show(Block block) {
         return String.join("; ", block.statements().stream().map(LanguageTest::show).toList());
     }
@@ -61,14 +61,14 @@ final class LanguageTest {
     @Test
     void blocks_unbalanced_areReportedWhereTheyBegin() {
         assertThat(read("a {\n b {\n c\n}\n")).isEqualTo("a{b{c}}");
-        assertThat(problems()).containsExactly("a block without its end");
+        assertThat(problems()).containsExactly("unclosed block");
         assertThat(diagnostics.all().getFirst().position()).hasToString("/etc/k/main.conf:1:3");
     }
 
     @Test
     void blocks_closedTooOften_areReported() {
         assertThat(read("a {\n}\n}\nb\n")).isEqualTo("a{}; b");
-        assertThat(problems()).containsExactly("a closing brace without its opening one");
+        assertThat(problems()).containsExactly("unmatched closing brace");
     }
 
     @Test
@@ -86,7 +86,7 @@ final class LanguageTest {
     @Test
     void quotes_withoutEnd_areReportedWhereTheyBegin() {
         assertThat(read("a b\nc \"d e\n")).isEqualTo("a|b; c|d e");
-        assertThat(problems()).containsExactly("quote without its end on this line");
+        assertThat(problems()).containsExactly("unterminated quote");
         assertThat(diagnostics.all().getFirst().position()).hasToString("/etc/k/main.conf:2:3");
     }
 
@@ -167,7 +167,7 @@ final class LanguageTest {
         read("$A=x $A y\n$A\n$B= \\\na \\\n$B\n$B\n");
         assertThat(problems())
                 .isNotEmpty()
-                .allMatch(message -> message.equals("a definition that contains itself"));
+                .allMatch(message -> message.equals("the definition is recursive"));
     }
 
     @Test
@@ -194,7 +194,7 @@ final class LanguageTest {
         assertThat(read("$IF=@main\n$IF f\n@other $P=1\n@main $P=2\np $P\n")).isEqualTo("f; p|2");
         assertThat(read("@ main g\n")).isEmpty();
         assertThat(problems())
-                .containsExactly("a condition without an id never holds: the line is left out");
+                .containsExactly("a condition without an id is never true: the line is ignored");
     }
 
     @Test
@@ -226,7 +226,7 @@ final class LanguageTest {
     void lineEndingInBackslash_outsideADefinition_isReported() {
         assertThat(read("a \\\n# b \\\nc\n")).isEqualTo("c");
         assertThat(problems())
-                .containsExactly("a line goes on in the next one only inside a definition");
+                .containsExactly("line continuation is only allowed inside a definition");
     }
 
     @Test

@@ -37,7 +37,7 @@ class ChoiceTest {
         }
     }
 
-    /** An empty reason: nftables does it. */
+    /** An empty reason means that nftables supports the combination. */
     @ParameterizedTest
     @CsvSource({
         "RR,,",

@@ -59,7 +59,7 @@ class PlanTest {
             }
         }
         assertThat(Collections.frequency(after, 1)).isZero();
-        // Two thirds of the 64 orphans go to the server of twice the weight.
+        // Two thirds of the 64 reassigned buckets go to the server with twice the weight.
         assertThat(Collections.frequency(after, 0)).isBetween(170, 172);
         var _ = state.checked(1, 0, true, 0);
         assertThat(buckets(server, state.pool())).isEqualTo(before);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** keepalived.conf(5), "Virtual server(s)", and what keepalived 2.2.7 was seen to do. */
+/** Tests against keepalived.conf(5), "Virtual server(s)", and the observed behaviour of keepalived 2.2.7. */
 class VirtualServerStateTest {
 
     @Test

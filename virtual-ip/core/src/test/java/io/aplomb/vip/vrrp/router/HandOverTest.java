@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A person has the Master hand its addresses over. */
+/** Tests of a manual handover by the Master. */
 class HandOverTest {
     private static final long SKEW = 56 * SECOND / 256;
     private static final long BEGIN = 10 * SECOND;
@@ -29,7 +29,7 @@ class HandOverTest {
         assertThat(router.state()).isEqualTo(State.BACKUP);
         assertThat(sent(effects)).containsExactly(0);
         assertThat(effects).contains(new Effect.RemoveAddresses(List.of(VIP)));
-        // A Backup of priority 1 that missed the resignation moves after 4 intervals.
+        // A Backup with priority 1 that missed the resignation takes over after 4 intervals.
         assertThat(router.nextTimerNs()).isEqualTo(BEGIN + 4 * SECOND + SKEW);
     }
 

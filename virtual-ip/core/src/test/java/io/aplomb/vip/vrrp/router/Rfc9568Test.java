@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The state machine of RFC 9568 section 6.4, sentence by sentence. */
+/** Tests of the state machine against each statement of RFC 9568 section 6.4. */
 class Rfc9568Test {
     private static final RouterConfig CONFIG = config(VrrpVersion.V3, 100);
     private static final long SKEW = 156 * SECOND / 256;
@@ -302,7 +302,7 @@ class Rfc9568Test {
                 .contains(new Effect.AddAddresses(List.of(VIP), true));
     }
 
-    /** RFC 3768 section 6.1: Skew_Time is of a second, whatever the interval. */
+    /** RFC 3768 section 6.1: Skew_Time is a fraction of one second, regardless of the interval. */
     @Test
     void rfc3768_section_6_4_2_resignation_leavesPartOfASecond() {
         RouterConfig tenSeconds =

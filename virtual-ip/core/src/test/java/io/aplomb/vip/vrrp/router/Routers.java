@@ -7,7 +7,7 @@ import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.util.List;
 import java.util.Objects;
 
-/** Virtual routers for the tests, and words to speak about them. */
+/** Fixtures and factory methods for virtual router tests. */
 final class Routers {
     static final long MS = 1_000_000;
     static final long SECOND = 1000 * MS;
@@ -27,7 +27,7 @@ final class Routers {
         return new Election(255, true, true, 0, 3, false, false);
     }
 
-    /** Started at time 0 with a link and an address. */
+    /** Returns a router started at time 0 with its link up and a source address. */
     static VirtualRouter started(RouterConfig config) {
         VirtualRouter router = new VirtualRouter(config);
         router.on(new Event.SourceChanged(OWN), 0);
@@ -35,7 +35,7 @@ final class Routers {
         return router;
     }
 
-    /** Started, and Master from its first Master down timer on. */
+    /** Returns a router that became Master when its first Master down timer expired. */
     static VirtualRouter master(RouterConfig config) {
         VirtualRouter router = started(config);
         router.on(new Event.TimerExpired(Timer.MASTER_DOWN), router.nextTimerNs());
@@ -61,7 +61,7 @@ final class Routers {
         return effects.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** The priorities of the adverts sent. */
+    /** Returns the priorities of the adverts sent. */
     static List<Integer> sent(List<Effect> effects) {
         return only(effects, Effect.SendAdvert.class).stream()
                 .map(each -> each.advert().priority())

@@ -17,7 +17,7 @@ import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** keepalived's {@code vrrp_sync_group}: all members in one state. */
+/** Tests that all members of a {@code vrrp_sync_group} share one state. */
 class SyncGroupTest {
     private static final long DOWN = 3 * SECOND + 156 * SECOND / 256;
 
@@ -188,7 +188,7 @@ class SyncGroupTest {
         assertStatesOfMembers(State.FAULT);
     }
 
-    /** It is the first member, whose state tells that of the group. */
+    /** The new member comes first in the group, the position from which the group's state is normally read. */
     @Test
     void memberOfAReload_thatWaits_takesNothingFromTheMasters() {
         VirtualRouter added = watching();
@@ -258,7 +258,7 @@ class SyncGroupTest {
         assertThat(grown.state()).isEqualTo(State.BACKUP);
     }
 
-    /** New after the group became Master, with a script that has told nothing yet. */
+    /** Returns a router added after the group became Master, whose script has no result yet. */
     private VirtualRouter watching() {
         becomeMasters();
         group.dissolve(DOWN);

@@ -26,7 +26,7 @@ import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What keepalived adds to the RFC, and what a machine does to a router. */
+/** Tests of keepalived's extensions to the RFC and of local events such as link changes. */
 class VirtualRouterTest {
     private static final RouterConfig CONFIG = config(VrrpVersion.V3, 100);
     private static final long SKEW = 156 * SECOND / 256;

@@ -16,10 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/**
- * One seed: two to five machines go through a storm, then come to rest, then lose their Master by
- * death and by a stop. All times below follow from what the seed chose.
- */
+/** Simulation run for one seed. Two to five machines undergo random faults and converge, then lose their Master by a crash and by a shutdown. All timings derive from the seed. */
 final class Schedule {
     private static final String SCRIPT = "script";
     private static final int DOWN_ADVERTS = 3;
@@ -119,10 +116,7 @@ final class Schedule {
         repaired.start();
     }
 
-    /**
-     * What is still under way arrives; a Master that is not the best is found dead or left in peace
-     * for the delay; the best then waits for its own timer.
-     */
+    /** Runs until the election has converged: packets in flight arrive, a lower-priority Master times out or its preempt delay elapses, and the best router's timer expires. */
     private void settle() {
         long slowestNs =
                 Intervals.masterDownNs(version, Election.DEFAULT.priority(), longestNs, 3)
@@ -159,7 +153,7 @@ final class Schedule {
                         .min()
                         .orElse(0);
         master.die();
-        expectSuccessor(downNs, "after a death");
+        expectSuccessor(downNs, "after a crash");
     }
 
     private void stopAndTakeOver() {
@@ -176,7 +170,7 @@ final class Schedule {
         expectSuccessor(skewNs, "after a resignation");
     }
 
-    /** Another machine has the addresses then, and keeps them, whatever its priority. */
+    /** Checks that after a handover another machine takes and keeps the addresses, whatever its priority. */
     private void handOver() {
         SimulatedMachine former = master();
         boolean alone = able().size() == 1;
@@ -187,7 +181,7 @@ final class Schedule {
         expectRest(successor);
     }
 
-    /** Somebody is Master within that time, and what the network and the machine add. */
+    /** Checks that a Master exists within the given time, plus network delay and jitter. */
     private void expectSuccessor(long withinNs, String when) {
         if (able().isEmpty()) {
             repair();
@@ -259,7 +253,7 @@ final class Schedule {
         return configs;
     }
 
-    /** For the message of a failure. */
+    /** Describes the schedule for failure messages. */
     @Override
     public String toString() {
         return "VRRP%s, %d machines on %d segments, preempt %s after %d ns, intervals %d to %d ns"

@@ -29,14 +29,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A machine that does what the effects say, with one virtual router on each segment; several are a
- * sync group. All effects that change something here are done twice, timers come late and at times
- * twice, and after every event the invariants of one machine are checked.
- */
+/** Simulated machine that executes effects, with one virtual router per segment; several routers form a sync group. It applies state-changing effects twice, fires timers late and sometimes twice, and checks its invariants after every event. */
 final class SimulatedMachine {
 
-    /** When a machine became Master, or ceased to be. */
+    /** Recorded state transition. */
     record Change(long atNs, State from, State to) {}
 
     final int index;
@@ -77,7 +73,7 @@ final class SimulatedMachine {
         return alive;
     }
 
-    /** Whether nothing keeps it from being Master. */
+    /** Returns whether the machine is eligible to be Master. */
     boolean isAble() {
         boolean able = alive;
         for (boolean up : linkUp) {
@@ -122,7 +118,7 @@ final class SimulatedMachine {
         }
     }
 
-    /** The power is cut: everything is gone, and nobody is told. */
+    /** Simulates a power failure: all state is lost and no advert is sent. */
     void die() {
         alive = false;
         life++;
@@ -133,7 +129,7 @@ final class SimulatedMachine {
 
     void link(int segment, boolean up) {
         linkUp[segment] = up;
-        joined[segment] &= up; // the interface may come back as a new one
+        joined[segment] &= up; // The interface may have been recreated without its memberships.
         if (alive) {
             happen(segment, new Event.LinkChanged(up));
             happen(segment, new Event.LinkChanged(up));
@@ -208,7 +204,7 @@ final class SimulatedMachine {
         check();
     }
 
-    /** After every event, so without the machinery of assertions where nothing is wrong. */
+    /** Checks the invariants. Runs after every event, so it avoids the overhead of the assertion library. */
     private void check() {
         State common = router().state();
         for (int segment = 0; segment < configs.size(); segment++) {
@@ -227,7 +223,7 @@ final class SimulatedMachine {
                 nextNs = Math.min(nextNs, dueNs);
             }
             if (router.nextTimerNs() != nextNs) {
-                throw new AssertionError("timer " + router.nextTimerNs() + ", told " + nextNs);
+                throw new AssertionError("timer " + router.nextTimerNs() + ", expected " + nextNs);
             }
         }
     }
@@ -286,7 +282,7 @@ final class SimulatedMachine {
         network.at(
                 atNs + lateNs,
                 () -> {
-                    // A stale expiry is sent as well now and then: the router must see through it.
+                    // Occasionally deliver a stale expiry, which the router must ignore.
                     Long dueNs = timers.get(segment).get(timer);
                     boolean due = dueNs != null && dueNs <= network.nowNs();
                     if (bornIn != life || !alive || !due && network.random.nextInt(4) != 0) {

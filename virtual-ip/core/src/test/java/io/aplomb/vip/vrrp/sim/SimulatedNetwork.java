@@ -7,13 +7,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 
-/**
- * Time and the wires. Segments are separate links; on each one machines hear each other when they
- * are in the same cell of it. Datagrams are lost, delayed, overtaken and doubled.
- */
+/** Simulated clock and network. Each segment is a separate link, on which machines reach each other if they are in the same partition. Datagrams are lost, delayed, reordered and duplicated. */
 final class SimulatedNetwork {
 
-    /** More events than any schedule needs; a storm of adverts ends here. */
+    /** More events than any schedule needs; stops an advert storm. */
     private static final int MAX_EVENTS = 2_000_000;
 
     private record Due(long atNs, long number, Runnable what) implements Comparable<Due> {

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** keepalived's weights; the numbers marked so were read from the log of keepalived 2.2.7. */
+/** Tests of keepalived's weights. Values marked as observed come from the log of keepalived 2.2.7. */
 class TrackingTest {
 
-    /** Changing effective priority from 100 to ..., or no such line. */
+    /** Observed in the log line "Changing effective priority from 100 to ...", or in its absence. */
     @ParameterizedTest
     @CsvSource({
         "2,    false, true,  102",
@@ -35,7 +35,7 @@ class TrackingTest {
         assertThat(verdict).isEqualTo(new Verdict(expected, List.of(), List.of()));
     }
 
-    /** Module 16: the script adds 2 to 101 and to 100; where it fails, 101 is less than 102. */
+    /** Module 16: the script adds 2 to both 101 and 100. Where it fails, 101 is less than 102. */
     @Test
     void item136_positiveWeight_isAddedWhileTheScriptSucceeds() {
         List<TrackedItem> script = List.of(TrackedItem.script("check_haproxy", 2));

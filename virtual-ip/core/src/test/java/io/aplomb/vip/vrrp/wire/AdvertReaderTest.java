@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The checks of RFC 9568 section 7.1 and RFC 3768 section 7.1, one by one. */
+/** Tests of each check in RFC 9568 section 7.1 and RFC 3768 section 7.1. */
 class AdvertReaderTest {
     private static final IpAddress SOURCE = address("192.168.1.1");
     private static final IpAddress GROUP = Vrrp.GROUP_V4;
@@ -355,7 +355,7 @@ class AdvertReaderTest {
         return AdvertWriter.write(advert, SOURCE, GROUP, ChecksumStyle.MESSAGE);
     }
 
-    /** The same message with the checksum of what it says now. */
+    /** Returns the message with its checksum recomputed. */
     private static byte[] withChecksum(byte[] octets) {
         octets[6] = 0;
         octets[7] = 0;

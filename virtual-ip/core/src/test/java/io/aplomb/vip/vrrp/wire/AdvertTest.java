@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What can be said in an advert, and what cannot. */
+/** Tests of the values that an advert can and cannot represent. */
 class AdvertTest {
 
     @Test

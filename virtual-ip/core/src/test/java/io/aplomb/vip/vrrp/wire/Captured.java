@@ -8,10 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Frames that keepalived 2.2.7 sent on a bridge in a network namespace, as tcpdump saw them, and
- * what its configuration said.
- */
+/** Frames that keepalived 2.2.7 sent on a bridge in a network namespace, captured with tcpdump, each with the advert that its configuration implies. */
 enum Captured {
     /** {@code auth_type PASS}, {@code auth_pass secret123}; two addresses. */
     V2_PASSWORD(
@@ -25,7 +22,7 @@ enum Captured {
                     Authentication.password(octets("secret123")),
                     addresses("192.168.1.100", "192.168.1.101")),
             ChecksumStyle.MESSAGE),
-    /** The same at {@code SIGTERM}. */
+    /** The same configuration after {@code SIGTERM}. */
     V2_PASSWORD_RESIGNS(
             "01005e0000128acadb10f2f3080045c0002c00090000ff7018ddc0a80101e0000012"
                     + "213300020101ec30c0a80164c0a801657365637265743132",
@@ -148,7 +145,7 @@ enum Captured {
         this.style = style;
     }
 
-    /** The frame as the shell would hand it over. */
+    /** Returns the frame as the datagram that a socket would deliver. */
     Datagram datagram() {
         byte[] packet = Arrays.copyOfRange(frame, ETHERNET_OCTETS, frame.length);
         if (packet[0] >>> 4 == 4) {
@@ -165,7 +162,7 @@ enum Captured {
         return Arrays.copyOfRange(frame, 6, 12);
     }
 
-    /** What a peer with the same configuration expects. */
+    /** Returns the policy of a peer with the same configuration. */
     AdvertPolicy policy() {
         Datagram datagram = datagram();
         boolean unicast = datagram.destination().equals(IpAddress.parse("192.168.1.2"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Octet for octet what keepalived sends. */
+/** Tests that adverts match keepalived's byte for byte. */
 class KeepalivedAdvertTest {
 
     @ParameterizedTest
