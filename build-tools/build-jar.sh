@@ -9,7 +9,7 @@ jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
 # The serial collector holds least, but lets what has grown old lie until the heap is at its limit, and then stops all to
-# clear it. The proxy's connections do grow old; G1 clears them beside the traffic (docs/performance.md).
+# clear it. The proxy's connections do grow old; G1 clears them beside the traffic (docs/reference/performance.md).
 usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4'
 

@@ -31,7 +31,7 @@ let announced = '';
 
 function draw() {
   render(state.session === null ? login() : frame(), document.getElementById('app'));
-  // A timing mark for the browser's developer tools and for bench/console/run.
+  // A timing mark for the browser's developer tools and for tests/bench/console/run.
   if (state.snapshot !== null && performance.getEntriesByName('picture').length === 0) performance.mark('picture');
   drawDialog();
   announceStatusChange();

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verifies {@code docs/console-api.md} against the API. */
+/** Verifies {@code docs/reference/console-api.md} against the API. */
 class ApiPageTest {
 
-    private static final Path PAGE = ProjectFolder.root().resolve("docs/console-api.md");
+    private static final Path PAGE = ProjectFolder.root().resolve("docs/reference/console-api.md");
 
     /** Matches a block of commands, and their output if the page shows it. */
     private static final Pattern EXAMPLE =

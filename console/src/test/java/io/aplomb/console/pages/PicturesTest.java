@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Regenerates the screenshots of docs/console.md: {@code APLOMB_PICTURES=docs/pictures ./mvnw test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}. */
+/** Regenerates the screenshots of docs/guides/console.md: {@code APLOMB_PICTURES=docs/pictures ./mvnw test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}. */
 @EnabledIfEnvironmentVariable(
         named = "APLOMB_PICTURES",
         matches = ".+",

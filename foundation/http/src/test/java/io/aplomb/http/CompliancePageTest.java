@@ -29,7 +29,7 @@ class CompliancePageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/http-compliance.md");
+        Path page = ProjectFolder.root().resolve("docs/reference/http-compliance.md");
         String generated = render();
         if (Boolean.parseBoolean(System.getenv("APLOMB_GOLDEN_RECORD"))) {
             Files.writeString(page, generated);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code aplomb configuration} against a running load balancer, following its documentation page. */
 @Timeout(240)
 class ConfigurationTest {
-    private static final String PAGE = "docs/configuration.md";
+    private static final String PAGE = "docs/guides/configuration.md";
     private static final String PORT = "8080";
     private static final String PROMPT = "$ ";
 

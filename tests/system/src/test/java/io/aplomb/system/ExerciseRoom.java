@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Lab for the Module 16 exercise, with the files from docs/vrrp.md: load balancers LB1 and LB2, two web servers and a client. */
+/** Lab for the Module 16 exercise, with the files from docs/guides/vrrp.md: load balancers LB1 and LB2, two web servers and a client. */
 final class ExerciseRoom implements Closeable {
-    private static final String PAGE = "docs/vrrp.md";
+    private static final String PAGE = "docs/guides/vrrp.md";
     private static final String ADDRESS = "192.168.1.100";
     private static final String NOTES = "/var/log/keepalived-notify.log";
     private static final String CLIENT = "client";

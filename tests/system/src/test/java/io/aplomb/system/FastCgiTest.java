@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the PHP configuration of docs/load-balancer.md with a real {@code php-fpm}. Neither applications nor clients may see a difference from HAProxy. */
+/** Tests the PHP configuration of docs/guides/load-balancer.md with a real {@code php-fpm}. Neither applications nor clients may see a difference from HAProxy. */
 @Timeout(120)
 class FastCgiTest {
 
-    private static final String PAGE = "docs/load-balancer.md";
+    private static final String PAGE = "docs/guides/load-balancer.md";
 
     /** Script that prints the request it received, except ports and the balancer's name, which necessarily differ. */
     private static final String INDEX =

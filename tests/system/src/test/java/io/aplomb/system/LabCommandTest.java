@@ -24,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests {@code aplomb lab} as described in docs/lab.md. */
+/** Tests {@code aplomb lab} as described in docs/getting-started/lab.md. */
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 class LabCommandTest {
-    private static final String PAGE = "docs/lab.md";
+    private static final String PAGE = "docs/getting-started/lab.md";
     private static final int LIMIT_S = 180;
 
     private static final int NOBODY = 65534;

@@ -208,7 +208,7 @@ class SeedConfigurationTest {
                 .anyMatch(line -> line.contains(":37:13: error: '192.168.Y.ABC:80' is a place"));
     }
 
-    /** Uses the substitution shown in docs/migrating-from-haproxy.md. */
+    /** Uses the substitution shown in docs/guides/migrating-from-haproxy.md. */
     @Test
     void keepalivedThesis_withAddresses_keepsClientsByCookie() throws Exception {
         String text =

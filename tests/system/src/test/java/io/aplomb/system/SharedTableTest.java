@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that Aplomb and HAProxy share a stick table, using the documented configuration. */
 @Timeout(240)
 class SharedTableTest {
-    private static final String PAGE = "docs/load-balancer.md";
+    private static final String PAGE = "docs/guides/load-balancer.md";
     private static final String NAME = "lb1 and lb2: /etc/haproxy/haproxy.cfg";
     private static final int LIMIT_S = 60;
     private static final int PROBE_MS = 50;

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Runs the course exercises with the files and steps of docs/vrrp.md. */
+/** Runs the course exercises with the files and steps of docs/guides/vrrp.md. */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 class VirtualIpExerciseTest {
-    private static final String PAGE = "docs/vrrp.md";
+    private static final String PAGE = "docs/guides/vrrp.md";
     private static final String WEB = "10.5.1.110";
     private static final int CLIENT = 3;
 

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Attacks the configuration from docs/protection.md, each attacker from its own address, while a legitimate client is served. */
+/** Attacks the configuration from docs/guides/protection.md, each attacker from its own address, while a legitimate client is served. */
 class ProtectionTest {
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n";
     private static final String POST = "POST / HTTP/1.1\r\nHost: h\r\n";

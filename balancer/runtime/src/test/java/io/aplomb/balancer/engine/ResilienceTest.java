@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the behavior described in docs/resilience.md over real connections. */
+/** Tests the behavior described in docs/guides/resilience.md over real connections. */
 class ResilienceTest {
     private final List<ScriptedServer> servers = new ArrayList<>();
 
@@ -300,7 +300,7 @@ class ResilienceTest {
                     "the load",
                     () -> metrics.get().contains("load_percent{proxy=\"m\",server=\"c\"} 7"),
                     metrics);
-            String page = Files.readString(ProjectFolder.root().resolve("docs/resilience.md"));
+            String page = Files.readString(ProjectFolder.root().resolve("docs/guides/resilience.md"));
             assertThat(metrics.get())
                     .contains(
                             Pattern.compile("haproxy_\\w+")

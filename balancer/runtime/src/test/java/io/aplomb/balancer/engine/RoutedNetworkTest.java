@@ -69,7 +69,7 @@ class RoutedNetworkTest {
                                 "table ip probe { chain c { socket transparent 1; }; }")
                         .start();
         assumeTrue(probe.waitFor() == 0, "this kernel has no nft_socket");
-        String page = Files.readString(ProjectFolder.root().resolve("docs/sockets.md"));
+        String page = Files.readString(ProjectFolder.root().resolve("docs/guides/sockets.md"));
         int recipe = page.indexOf("nft add table");
         String source = "source 0.0.0.0 usesrc clientip\n";
         try (var running =

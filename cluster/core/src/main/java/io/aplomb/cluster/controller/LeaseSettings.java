@@ -6,7 +6,7 @@ import io.aplomb.cluster.model.SafetySettings;
 public record LeaseSettings(int leaseMs, int marginMs) {
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** Defaults that give a takeover well under half a second; see docs/safety.md for their effects. */
+    /** Defaults that give a takeover well under half a second; see docs/internals/safety.md for their effects. */
     public static final LeaseSettings DEFAULT = new LeaseSettings(300, 50);
 
     /** The maximum lease time. */

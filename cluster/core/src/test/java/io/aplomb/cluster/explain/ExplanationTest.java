@@ -46,7 +46,7 @@ class ExplanationTest {
     @Test
     void exampleOfThePage_isWhatIsTold() throws IOException {
         String told = Explanation.of(state(), NOW, "vip", Language.ENGLISH).orElseThrow();
-        assertThat(ProjectFolder.root().resolve("docs/scheduler.md")).content().contains(told);
+        assertThat(ProjectFolder.root().resolve("docs/internals/scheduler.md")).content().contains(told);
     }
 
     @Test
@@ -57,7 +57,7 @@ class ExplanationTest {
         var question =
                 new WhatIf.Question(
                         time, WhatIf.Depth.SIMULATE, List.of(), List.of(), false, false);
-        assertThat(ProjectFolder.root().resolve("docs/scheduler.md"))
+        assertThat(ProjectFolder.root().resolve("docs/internals/scheduler.md"))
                 .content()
                 .contains(WhatIf.ask(state(), question).text().stripTrailing().replace('\t', ' '));
     }

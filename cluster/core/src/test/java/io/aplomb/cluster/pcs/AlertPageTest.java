@@ -14,9 +14,9 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the commands in docs/alerts.md are accepted and that it documents every option. */
+/** Checks that the commands in docs/guides/alerts.md are accepted and that it documents every option. */
 final class AlertPageTest {
-    private static final Path PAGE = ProjectFolder.root().resolve("docs/alerts.md");
+    private static final Path PAGE = ProjectFolder.root().resolve("docs/guides/alerts.md");
     private static final String PROGRAM = "aplomb ";
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-01-01T00:00:00Z");
 

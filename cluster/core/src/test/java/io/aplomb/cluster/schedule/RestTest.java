@@ -13,7 +13,7 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests that repeated scheduling converges to a stable state. <p>There are exceptions, and Pacemaker 2.1.5 mostly behaved identically, step by step, when given such states. The allowed exceptions are listed here; docs/scheduler.md gives the reasons. */
+/** Tests that repeated scheduling converges to a stable state. <p>There are exceptions, and Pacemaker 2.1.5 mostly behaved identically, step by step, when given such states. The allowed exceptions are listed here; docs/internals/scheduler.md gives the reasons. */
 class RestTest {
     private static final int CLUSTERS = 1000;
 

@@ -9,7 +9,7 @@
  *                &lt;--reports (pipe)--                      -> NetworkRemover, StepRunner
  * </pre>
  *
- * docs/safety.md explains which guarantees hold and why.
+ * docs/internals/safety.md explains which guarantees hold and why.
  */
 @NullMarked
 package io.aplomb.cluster.watchdog;

@@ -26,7 +26,7 @@ final class LabSpec {
         CommandSpec lab = failing(CommandSpec.create().name(LabCommand.NAME));
         lab.usageMessage()
                 .description(
-                        "Simulate several machines on this one and inject failures; see docs/lab.md.")
+                        "Simulate several machines on this one and inject failures; see docs/getting-started/lab.md.")
                 .synopsisSubcommandLabel("COMMAND");
         add(lab, up());
         add(lab, command("down", "Stop a lab and everything that runs in it.", "0..1", "LAB"));

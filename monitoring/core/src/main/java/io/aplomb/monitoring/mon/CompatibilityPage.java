@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Generator of {@code docs/compatibility-mon.md} from the directive table. */
+/** Generator of {@code docs/reference/compatibility-mon.md} from the directive table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =

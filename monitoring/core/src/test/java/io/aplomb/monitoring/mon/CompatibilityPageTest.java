@@ -13,7 +13,7 @@ final class CompatibilityPageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/compatibility-mon.md");
+        Path page = ProjectFolder.root().resolve("docs/reference/compatibility-mon.md");
         String generated = CompatibilityPage.render();
         if (GoldenFiles.isRecording()) {
             Files.writeString(page, generated);

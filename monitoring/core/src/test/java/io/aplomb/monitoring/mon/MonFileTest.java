@@ -144,7 +144,7 @@ final class MonFileTest {
             delimiter = '^',
             value = {
                 "maxprcs = 3 ^ 1:1: unknown directive 'maxprcs' ^ did you mean 'maxprocs'?",
-                "monremote = x ^ 1:1: 'monremote' is not supported ^ let the cluster run a single `aplomb mon` instead; see docs/monitoring.md",
+                "monremote = x ^ 1:1: 'monremote' is not supported ^ let the cluster run a single `aplomb mon` instead; see docs/guides/monitoring.md",
                 "randstart = 3 ^ 1:13: randstart: '3' is not a valid time ^ write a number above 0 with s,"
                         + " m, h or d, such as 30s or 1.5h",
                 "service http ^ 1:1: 'service' is outside a record ^ a blank line ended the preceding watch: remove that line",

@@ -45,7 +45,7 @@ final class MonRunTest {
 
     @Test
     void example_ofTheManual_isValid() throws Exception {
-        Path file = file(DocumentedText.block("docs/monitoring.md", "# mon.cf"));
+        Path file = file(DocumentedText.block("docs/guides/monitoring.md", "# mon.cf"));
         assertThat(run("--check", file.toString())).as(said).isZero();
         assertThat(said).isEqualTo("Configuration file is valid\n");
     }

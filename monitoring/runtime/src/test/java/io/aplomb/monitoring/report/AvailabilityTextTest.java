@@ -15,7 +15,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests with the one-month example from docs/availability.md. */
+/** Tests with the one-month example from docs/guides/availability.md. */
 final class AvailabilityTextTest {
 
     private static final ServiceName SHOP = new ServiceName("web", "http");
@@ -57,13 +57,13 @@ final class AvailabilityTextTest {
         String text =
                 new AvailabilityText(false, ZoneOffset.UTC)
                         .of(Measurements.report(month(), MONTH, END_MS));
-        assertThat(text).isEqualTo(DocumentedText.block("docs/availability.md", "From "));
+        assertThat(text).isEqualTo(DocumentedText.block("docs/guides/availability.md", "From "));
     }
 
     @Test
     void classes_areThoseOfTheManual() throws Exception {
         assertThat(new AvailabilityText(false, ZoneOffset.UTC).classes())
-                .isEqualTo(DocumentedText.block("docs/availability.md", "class "));
+                .isEqualTo(DocumentedText.block("docs/guides/availability.md", "class "));
     }
 
     @Test

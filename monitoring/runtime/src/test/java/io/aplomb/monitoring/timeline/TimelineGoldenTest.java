@@ -72,7 +72,7 @@ class TimelineGoldenTest {
     @Test
     void guide_showsWhatTheProgramPrints() throws Exception {
 
-        String guide = Files.readString(ProjectFolder.root().resolve("docs/timeline.md"));
+        String guide = Files.readString(ProjectFolder.root().resolve("docs/guides/timeline.md"));
         assertThat(guide).contains("```\n" + text(read("balancers"), ENGLISH, false) + "```");
     }
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Generator of {@code docs/migrating-from-nginx.md} from the directive table. */
+/** Generator of {@code docs/guides/migrating-from-nginx.md} from the directive table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =

@@ -77,7 +77,7 @@ public final class DirectiveCheck {
             String advice =
                     Suggestions.nearest(name, namesIn(places))
                             .map(near -> "did you mean '" + near + "'?")
-                            .orElse("docs/migrating-from-nginx.md lists the known directives");
+                            .orElse("docs/guides/migrating-from-nginx.md lists the known directives");
             error(directive.name(), "unknown directive '%s'".formatted(name), advice);
         } else {
             String where =

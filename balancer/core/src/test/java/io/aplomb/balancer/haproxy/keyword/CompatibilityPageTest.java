@@ -13,7 +13,7 @@ final class CompatibilityPageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/compatibility.md");
+        Path page = ProjectFolder.root().resolve("docs/reference/compatibility.md");
         String generated = CompatibilityPage.render(KeywordTable.standard());
         if (GoldenFiles.isRecording()) {
             Files.createDirectories(page.resolveSibling(""));

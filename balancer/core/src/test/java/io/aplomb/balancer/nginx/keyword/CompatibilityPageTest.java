@@ -13,7 +13,7 @@ class CompatibilityPageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = ProjectFolder.root().resolve("docs/migrating-from-nginx.md");
+        Path page = ProjectFolder.root().resolve("docs/guides/migrating-from-nginx.md");
         String generated = CompatibilityPage.render();
         if (GoldenFiles.isRecording()) {
             Files.writeString(page, generated);

@@ -8,7 +8,7 @@ import io.aplomb.balancer.state.Safeguards;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.upstream.balance.MovingAverage;
 
-/** Fills the columns described in docs/resilience.md, each only if its feature is in use. */
+/** Fills the columns described in docs/guides/resilience.md, each only if its feature is in use. */
 final class ResilienceColumns {
     private ResilienceColumns() {}
 

@@ -1,4 +1,4 @@
-<!-- The result of the `pcs` commands in docs/progres.md, applied in one step. -->
+<!-- The result of the `pcs` commands in docs/getting-started/progres.md, applied in one step. -->
 <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
   <configuration>
     <crm_config>

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Generator of {@code docs/compatibility-keepalived.md} from the keyword table. */
+/** Generator of {@code docs/reference/compatibility-keepalived.md} from the keyword table. */
 public final class CompatibilityPage {
 
     private static final String HEAD =
